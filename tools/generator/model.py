@@ -4,12 +4,12 @@ from wire import every, one, packed, parse, text
 
 MESSAGE, ENUM, STRING, BYTES, BOOL = 11, 14, 9, 12, 8
 REPEATED = 3
-DEPRECATED_FIELD_OPTION, DEPRECATED_VALUE_OPTION = 3, 1
 JSON_OPTION, SEALED_OPTION, ROLE_OPTION, HTTP_OPTION = 50002, 50001, 50003, 72295728
 SINCE_OPTION, WORDING_OPTION, OUTPUT_ONLY_OPTION = 50004, 50005, 50008
 VALUE_SINCE_OPTION, METHOD_SINCE_OPTION, FIRST_RELEASE_OPTION = 50006, 50007, 50009
 SIZE_OPTION, NO_FLAG_OPTION = 50010, 50016
 CHANGES_CODE_OPTION, PASSWORDS_OPTION = 50018, 50019
+UNTIL_OPTION, VALUE_UNTIL_OPTION = 50020, 50021
 
 
 class Docs:
@@ -40,9 +40,10 @@ class Field:
         self.is_json = bool(one(options, JSON_OPTION, 0))
         self.is_sealed = bool(one(options, SEALED_OPTION, 0))
         self.since = one(options, SINCE_OPTION)
+        # Set if the field is deleted, and stays declared only for the apply of an earlier version.
+        self.until = one(options, UNTIL_OPTION)
         self.is_wording = bool(one(options, WORDING_OPTION, 0))
         self.is_output_only = bool(one(options, OUTPUT_ONLY_OPTION, 0))
-        self.is_deprecated = bool(one(options, DEPRECATED_FIELD_OPTION, 0))
         self.is_in_first_release = bool(one(options, FIRST_RELEASE_OPTION, 0))
         self.is_size = bool(one(options, SIZE_OPTION, 0))
         self.has_no_flag = bool(one(options, NO_FLAG_OPTION, 0))
@@ -62,16 +63,21 @@ class Enum:
         self.values = []
         # Maps a value's number to the first machine version that acts on it, if any does.
         self.since = {}
-        self.deprecated = set()
+        self.deleted = set()
         for place, value in enumerate(every(fields, 2)):
             value = parse(value)
             options = parse(one(value, 3, b""))
-            if one(options, DEPRECATED_VALUE_OPTION, 0):
-                self.deprecated.add(one(value, 2, 0))
+            if one(options, VALUE_UNTIL_OPTION):
+                self.deleted.add(one(value, 2, 0))
             since = one(options, VALUE_SINCE_OPTION)
             if since:
                 self.since[one(value, 2, 0)] = since
             self.values.append((text(value, 1), one(value, 2, 0), docs.at(path + (2, place))))
+
+    def current_names(self) -> list[str]:
+        """Returns the names of the values that are not deleted, or none if only zero is left."""
+        names = [name for name, number, _ in self.values if number not in self.deleted]
+        return names if len(names) > 1 or not self.deleted else []
 
 
 class Message:
@@ -94,6 +100,17 @@ class Message:
         self.oneofs = [text(parse(oneof), 1) for oneof in every(fields, 8)]
         self.oneof_docs = [docs.at(path + (8, place)) for place in range(len(self.oneofs))]
         self.is_map_entry = bool(one(parse(one(fields, 7, b"")), 7, 0))
+
+    def replacements(self) -> dict[str, str]:
+        """Maps the name of each deleted field to its comment, which says what to use instead."""
+        found = {}
+        for field in self.fields:
+            if field.until:
+                docs = field.docs if field.oneof is None else self.oneof_docs[field.oneof]
+                if not docs:
+                    raise SystemExit(f"{field.name} has (until): name its replacement in a comment")
+                found[field.name] = " ".join(docs)
+        return found
 
     def everything(self):
         yield self

@@ -77,7 +77,7 @@ class API:
 
     def fields(self, message: str) -> dict[str, Field]:
         ordered = sorted(self.messages[message].fields, key=lambda field: field.number)
-        return {field.json_name: field for field in ordered if not field.is_deprecated}
+        return {field.json_name: field for field in ordered if not field.until}
 
     def kind(self, field: Field) -> str:
         if field.type_name:
@@ -95,6 +95,11 @@ class API:
         tables["ranges"] = {
             message: {camel_case(path): limits for path, limits in fields.items()}
             for message, fields in ranges.RANGES.items()
+        }
+        tables["deleted"] = {
+            name: {camel_case(key): advice for key, advice in found.items()}
+            for name, message in self.messages.items()
+            if (found := message.replacements())
         }
         tables["messages"] = {
             name: [
@@ -162,7 +167,8 @@ class API:
     def types(self) -> Iterator[str]:
         yield from SHORT_VALUES
         for name, enum in self.enums.items():
-            yield f"export type {name} = {' | '.join(json.dumps(one[0]) for one in enum.values)};"
+            if values := enum.current_names():
+                yield f"export type {name} = {' | '.join(map(json.dumps, values))};"
         for name in (one for one in self.messages if one not in TYPES):
             members = (
                 f"{key}{'?' * (self.label(field) == 'optional')}: {self.type_of(field, False)};"

@@ -126,8 +126,9 @@ def types_of(field, entries):
 
 def declarations(scope):
     for enum in scope.enums:
-        yield f"{enum.name}: _Enum"
-        yield from (f"{name}: _b.int" for name, _, _ in enum.values)
+        if values := enum.current_names():
+            yield f"{enum.name}: _Enum"
+            yield from (f"{name}: _b.int" for name in values)
     for message in scope.messages:
         if message.is_map_entry:
             continue
@@ -135,7 +136,7 @@ def declarations(scope):
         fields = [
             (field.name, *types_of(field, entries))
             for field in message.fields
-            if not field.is_deprecated and not keyword.iskeyword(field.name)
+            if not field.until and not keyword.iskeyword(field.name)
         ]
         yield f"class {message.name}(_Message):"
         yield from (f"    {line}" for line in declarations(message))
@@ -209,7 +210,7 @@ def keywords(files):
         for key, path in short_forms.ALIASES.get(message.name, {}).items():
             fields[key] = field_at(message, path, messages)
         for key, field in fields.items():
-            if not (field.is_deprecated or field.is_output_only or key in omitted):
+            if not (field.until or field.is_output_only or key in omitted):
                 forms = keyword_type(field, messages, needed), short_type(f"{message.name}.{key}")
                 yield f'    "{key}": "{" | ".join(filter(None, forms))} | None",'
         yield "}, total=False)"
@@ -226,13 +227,15 @@ def keywords(files):
         yield from declaration(dictionary_name(message.full_name), message)
 
 
-def tables():
+def tables(files):
     yield HEAD[0]
-    yield '"""The short forms of options, and the ranges that the fake client enforces."""'
+    yield '"""The short forms of options, the ranges that the fake client enforces, and deleted keys."""'
+    messages = [one for file in files for top in file.messages for one in top.everything()]
     for name, table in {
         "ALIASES": short_forms.ALIASES,
         "MAIN_FIELDS": short_forms.MAIN_FIELDS,
         "RANGES": ranges.RANGES,
+        "DELETED": {one.name: found for one in messages if (found := one.replacements())},
     }.items():
         yield f"{name} = (\n{pprint.pformat(table, width=100, sort_dicts=False)}\n)"
 
@@ -243,5 +246,5 @@ def outputs(files):
         "proto/python/carillon/api/__init__.py": "\n".join(module(files)) + "\n",
         "proto/python/carillon/api/__init__.pyi": "\n".join(stubs(files)) + "\n",
         "proto/python/carillon/api/fields.pyi": "\n".join(keywords(files)) + "\n",
-        "proto/python/carillon/api/tables.py": "\n".join(tables()) + "\n",
+        "proto/python/carillon/api/tables.py": "\n".join(tables(files)) + "\n",
     }

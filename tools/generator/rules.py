@@ -12,13 +12,6 @@ REPEATED, EXPLICIT, WORDING, OUTPUT_ONLY, MAP, FIRST_RELEASE = 1, 2, 4, 8, 16, 3
 MAX_MASKED = 128
 
 
-def deprecation(name, docs):
-    """Returns the comment of a deprecated field or value as a C string, for error messages."""
-    if not docs:
-        raise SystemExit(f"{name} is deprecated: add a comment with the reason and an alternative")
-    return json.dumps(" ".join(docs), ensure_ascii=False) + ","
-
-
 class Rules:
     def __init__(self, files):
         own = [file for file in files if file.package == PACKAGE]
@@ -70,7 +63,7 @@ class Rules:
             | MAP * (field.type_name in self.map_entries)
         )
         oneof = 0 if field.oneof is None else field.oneof + 1
-        return f"{{{field.since or NONE}, {place}, {kind}, {flags}, {oneof}}}"
+        return f"{{{field.since or NONE}, {place}, {kind}, {flags}, {oneof}, {field.until or 0}}}"
 
     def mask(self, message):
         """Returns the field numbers of an update request's mask and of its resource."""
@@ -101,20 +94,18 @@ class Rules:
             )
             for number in range(count):
                 field = known.get(number)
-                if field and field.is_deprecated:
-                    field_notes.append(f"[{len(fields)}] = {deprecation(field.name, field.docs)}")
-                fields.append(f"{self.field(field)}," if field else f"{{{UNKNOWN}, 0, 0, 0, 0}},")
+                if field and field.until:
+                    advice = json.dumps(message.replacements()[field.name], ensure_ascii=False)
+                    field_notes.append(f"[{len(fields)}] = {advice},")
+                fields.append(
+                    f"{self.field(field)}," if field else f"{{{UNKNOWN}, 0, 0, 0, 0, 0}},"
+                )
                 field_names.append(f'"{field.name}",' if field else "NULL,")
-        values, value_names, value_notes, enums = [], [], [], []
+        values, value_names, enums = [], [], []
         for enum in self.enums:
             known = {number: name for name, number, _ in enum.values}
             assert min(known) == 0 and max(known) < 256, enum.full_name
             enums.append(f"{{{len(values)}, {max(known) + 1}}}, /* {enum.full_name} */")
-            value_notes += [
-                f"[{len(values) + number}] = {deprecation(name, docs)}"
-                for name, number, docs in enum.values
-                if number in enum.deprecated
-            ]
             for number in range(max(known) + 1):
                 # Zero means "unspecified" and is always supported.
                 since = enum.since.get(number, NONE) if number else 0
@@ -129,8 +120,7 @@ class Rules:
             ("uint16_t carillon_value_rules", values),
             ("char *const carillon_value_names", value_names),
             ("carillon_enum_rule carillon_enum_rules", enums),
-            ("char *const carillon_field_deprecations", field_notes + [f"[{len(fields)}] = NULL,"]),
-            ("char *const carillon_value_deprecations", value_notes + [f"[{len(values)}] = NULL,"]),
+            ("char *const carillon_field_replacements", field_notes + [f"[{len(fields)}] = NULL,"]),
         ):
             lines += ["", f"const {declaration}[] = {{"] + [f"  {row}" for row in rows] + ["};"]
         return {"Sources/0-System/CMessages/generated/rules.c": "\n".join(lines + [""])}

@@ -126,6 +126,7 @@ extension JobRevision {
     case .disabled: "disabled"
     case .scheduleChanged: "schedule changed"
     case .rolledBack: "rolled back to \(restoredVersion)"
+    case .upgraded: "upgraded"
     case .updated, .unspecified, .unrecognized: "updated"
     }
   }

@@ -39,7 +39,9 @@ package final class Field: Sendable {
     package var sendsDefault = false
     /// Whether the field has the option `since`. Writes act only on fields that have it.
     package var hasSince = false
-    package var isDeprecated = false
+    /// Whether the field has the option `until`. It is declared only for the apply of an earlier
+    /// machine version, so nothing offers it to people.
+    package var isDeleted = false
     /// Whether the field is a number of bytes.
     package var isSize = false
     /// The placeholder for the value of the field's flag.
@@ -70,7 +72,7 @@ package final class Field: Sendable {
   }
 
   /// Whether a request may set the field.
-  package var isWritable: Bool { options.hasSince && !options.isOutputOnly }
+  package var isWritable: Bool { options.hasSince && !options.isOutputOnly && !options.isDeleted }
 
   /// Whether a zero or an empty value differs from an absent one.
   package var hasPresence: Bool {
@@ -142,6 +144,13 @@ package final class MessageType: Sendable {
   /// Returns the field that has this name in the proto.
   package subscript(name: String) -> Field? { fields.first { $0.name == name } }
 
+  /// Returns what to use instead of a deleted field, in whole sentences, or nil if `key` is not the
+  /// proto name or the JSON name of a deleted field.
+  package func replacement(forDeleted key: String) -> String? {
+    guard let field = spellings[key]?.field, field.options.isDeleted else { return nil }
+    return Comments.paragraphs(on: "\(name).\(field.name)").first
+  }
+
   /// The name without its package, such as `Job` or `Execution.State`.
   package var shortName: String { Schema.shortName(name) }
 }
@@ -151,12 +160,15 @@ package struct EnumType: Sendable {
   package var values: [(name: String, number: Int32)]
   /// The non-default values that lack the option `value_since`.
   package var valuesWithoutSince: [String]
-  package var deprecatedValues: [String]
+  /// The values that have the option `value_until`.
+  package var deletedValues: [String]
   /// Maps a value's name to its option `value_label`.
   var labels: [String: String] = [:]
 
   /// The non-default values that a request may set.
   package var writableValues: [(name: String, number: Int32)] {
-    values.filter { $0.number != 0 && !valuesWithoutSince.contains($0.name) }
+    values.filter {
+      $0.number != 0 && !valuesWithoutSince.contains($0.name) && !deletedValues.contains($0.name)
+    }
   }
 }

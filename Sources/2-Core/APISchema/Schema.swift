@@ -65,11 +65,9 @@ package final class Schema: Sendable {
 private struct Declarations {
   /// The numbers of the options in `options.proto`.
   private static let (sealed, json, outputOnly) = (50_001, 50_002, 50_008)
-  private static let (since, valueSince) = (50_004, 50_006)
+  private static let (since, valueSince, until, valueUntil) = (50_004, 50_006, 50_020, 50_021)
   private static let (isSize, label, flag, clearFlag) = (50_010, 50_011, 50_012, 50_013)
   private static let (valueName, fieldGroup, noFlag, valueLabel) = (50_014, 50_015, 50_016, 50_017)
-  /// The numbers of the option `deprecated` in `descriptor.proto`.
-  private static let (deprecatedField, deprecatedValue) = (3, 1)
   /// The requests that keep the existing payload if they have none. A null payload counts as absent
   /// in them, because some clients write null for every field that they have not set.
   private static let keepingPayloads = ["TriggerScheduleRequest", "RequeueExecutionsRequest"]
@@ -125,9 +123,7 @@ private struct Declarations {
     let withoutSince = values.filter {
       $0.number(2) != 0 && $0.messages(3).first?.last(Declarations.valueSince) == nil
     }
-    let deprecated = withoutSince.filter {
-      $0.messages(3).first?.number(Declarations.deprecatedValue) == 1
-    }
+    let deleted = values.filter { $0.messages(3).first?.last(Declarations.valueUntil) != nil }
     var labels: [String: String] = [:]
     for value in values {
       labels[value.text(1)] = value.messages(3).first?.option(Declarations.valueLabel)
@@ -136,7 +132,7 @@ private struct Declarations {
       name: enums[index].name,
       values: values.map { (name: $0.text(1), number: Int32(truncatingIfNeeded: $0.number(2))) },
       valuesWithoutSince: withoutSince.map { $0.text(1) },
-      deprecatedValues: deprecated.map { $0.text(1) }, labels: labels)
+      deletedValues: deleted.map { $0.text(1) }, labels: labels)
   }
 
   func fields(of message: WireView) -> [Field] {
@@ -161,7 +157,7 @@ private struct Declarations {
         options.holdsNull = !Declarations.keepingPayloads.contains(message.text(1))
       }
       options.sendsDefault = name == "network" && message.text(1) == "ResourceLimits"
-      options.isDeprecated = declared.number(Declarations.deprecatedField) != 0
+      options.isDeleted = declared.last(Declarations.until) != nil
       options.hasSince = declared.last(Declarations.since) != nil
       options.isSize = declared.number(Declarations.isSize) != 0
       options.label = declared.option(Declarations.label)

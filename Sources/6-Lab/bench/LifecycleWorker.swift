@@ -116,7 +116,7 @@ final class LifecycleWorker {
         maxReportWait = max(maxReportWait, connection.turn.now - sent)
         onCompleted?(execution, result.error.map { "\($0.reason): \($0.message)" })
       }
-    case .beat, .cancel, .drain, .redirect: break
+    case .beat, .cancel, .drain: break
     }
   }
 

@@ -79,7 +79,7 @@ import Units
         $0.warnings = ["x"]
         $0.lastState = .unrecognized(77)
       }),
-    Case(UpdateQueueRequest(queue: Queue(name: "a", id: "x")), []),
+    Case(UpdateQueueRequest(queue: Queue(name: "a", version: 3)), []),
     Case(
       CreateScheduleRequest(schedule: Schedule(name: "a", calendars: ["x"], priority: 1)),
       ["schedule.calendars", "schedule.priority"]),
@@ -102,10 +102,7 @@ import Units
   ]
 
   static let reports: [Case] = [
-    Case(
-      CancelExecutionRequest(execution: "x", grace: .zero, expectedVersion: 1),
-      ["grace", "expected_version"]),
-    Case(DeleteExecutionRequest(execution: "x", expectedVersion: 1), ["expected_version"]),
+    Case(CancelExecutionRequest(execution: "x", grace: .zero), ["grace"]),
     Case(PauseQueueRequest(queue: "a", untilTime: .epoch), ["until_time"]),
     Case(ReleaseRequest(validateOnly: true, makeUp: .each), ["validate_only", "make_up"]),
     Case(
@@ -113,7 +110,7 @@ import Units
       ["events[0].not_before_time"]),
     Case(WorkRequest(message: .log(LogChunk(compression: .none)))),
     Case(
-      WorkRequest(message: .log(LogChunk(compression: .zlib))), ["log.compression ZLIB"]),
+      WorkRequest(message: .log(LogChunk(compression: .unrecognized(2)))), ["log.compression 2"]),
     Case(WorkRequest(message: .fail(Fail(signal: 9, next: .final(false))))),
     Case(WorkRequest(message: .fail(Fail(next: .hold(Hold())))), ["fail.hold"]),
     Case(
@@ -220,6 +217,53 @@ import Units
     #expect(EnqueueRequest.rules.unsupportedFields(in: deep, at: 1).count <= 1)
   }
 
+  // MARK: Deleted fields
+
+  static func step(_ change: (inout FlowStep) -> Void) -> CreateJobRequest {
+    var step = FlowStep(name: "b")
+    change(&step)
+    return create { $0.steps = [FlowStep(name: "a"), step] }
+  }
+
+  static let deleted: [(CreateJobRequest, path: String, replacement: String)] = [
+    (create { $0.inheritValues = false }, "job.inherit_values", "`inputs`"),
+    (create { $0.strictOutputs = true }, "job.strict_outputs", "`inputs`"),
+    (create { $0.repeatOnChange = false }, "job.repeat_on_change", "on the steps"),
+    (create { $0.cleanupScope = .needs }, "job.cleanup_scope", "`undoes: none`"),
+    (create { $0.interruptionUsesRetry = true }, "job.interruption_uses_retry", "`onLost: fail`"),
+    (create { $0.exactIntegers = false }, "job.exact_integers", "`Number()`"),
+    (step { $0.retryScope = .commands }, "job.steps[1].retry_scope", "`retries`"),
+  ]
+
+  @Test func deletedFieldIsReportedWithItsReplacementAfterItsLastVersion() {
+    for (request, path, replacement) in RulesTests.deleted {
+      #expect(RulesTests.unsupportedFields(request, at: 11).allSatisfy { $0.cause == .newer(12) })
+      #expect(RulesTests.unsupportedFields(request, at: 12).isEmpty)
+      let found = RulesTests.unsupportedFields(request, at: 13)
+      #expect(found.map(\.path) == [path])
+      guard case .deleted(let advice)? = found.first?.cause else {
+        Issue.record("\(path) is not reported as deleted: \(found)")
+        continue
+      }
+      #expect(advice.contains(replacement), "\(path): \(advice)")
+    }
+    let kept = RulesTests.step { $0.repeatOnChange = false }
+    #expect(RulesTests.unsupportedFields(kept, at: 13).isEmpty)
+  }
+
+  @Test func deletedFieldInAMaskIsReportedOnceWhetherOrNotItIsSet() {
+    func paths(_ value: Bool?, _ mask: [String], at version: UInt32 = 13) -> [String] {
+      var request = UpdateJobRequest(job: Job(name: "a"), updateMask: mask)
+      request.job?.strictOutputs = value
+      return RulesTests.unsupportedFields(request, at: version).map(\.path)
+    }
+    #expect(paths(nil, ["description", "strict_outputs"]) == ["job.strict_outputs"])
+    #expect(paths(true, ["strict_outputs"]) == ["job.strict_outputs"])
+    #expect(paths(true, []) == ["job.strict_outputs"])
+    #expect(paths(true, ["description"]).isEmpty)
+    #expect(paths(nil, ["strict_outputs"], at: 12).isEmpty)
+  }
+
   // MARK: Random messages
 
   @Test func rulesMatchTheReferenceImplementation() throws {
@@ -294,17 +338,9 @@ import Units
 
   // MARK: What has no version
 
-  @Test func everyFieldOfAWriteActsOrIsDeprecated() {
+  @Test func everyFieldOfAWriteHasAVersion() {
     // That role only describes methods.
     #expect(RulesTests.withoutVersion() == ["Access.Role.ANYONE"], "give it a (since) in proto/")
-  }
-
-  @Test func deprecatedFieldsAndValuesAreReportedWithTheirReason() {
-    let field = RulesTests.unsupportedFields(Settings(historyCount: 1), at: 9)
-    #expect(field.map(\.cause) == [.deprecated("Use `retention`.")])
-    let value = RulesTests.unsupportedFields(LogChunk(compression: .zlib), at: 9)
-    #expect(
-      value.map(\.cause) == [.deprecated("Use NONE. gRPC can compress whole messages with gzip.")])
   }
 
   private static func withoutVersion() -> [String] {
@@ -314,14 +350,12 @@ import Units
     while let name = left.popLast() {
       guard name.hasPrefix("carillon.v1."), seen.insert(name).inserted else { continue }
       let short = name.dropFirst("carillon.v1.".count)
-      found += (schema.values[name] ?? []).filter {
-        $0.number != 0 && $0.since == 0 && !$0.isDeprecated
-      }
-      .map { "\(short).\($0.name)" }
+      found += (schema.values[name] ?? []).filter { $0.number != 0 && $0.since == 0 }
+        .map { "\(short).\($0.name)" }
       guard let message = schema.messages[name], !message.isMapEntry else { continue }
       for field in message.fields {
         if field.since == 0 {
-          if field.isDeprecated || field.isOutputOnly || field.isWording { continue }
+          if field.isOutputOnly || field.isWording { continue }
           found.append("\(short).\(field.name)")
         } else {
           left.append(field.typeName)

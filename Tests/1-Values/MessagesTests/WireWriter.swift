@@ -50,13 +50,11 @@ struct Schema {
     var since: UInt64 = 0
     var isWording = false
     var isOutputOnly = false
-    var isDeprecated = false
   }
   struct Value {
     var name = ""
     var number: UInt64 = 0
     var since: UInt64 = 0
-    var isDeprecated: Bool
   }
   struct Message {
     var fields: [Field] = []
@@ -107,8 +105,7 @@ struct Schema {
     let raw = fields(bytes)
     let options = fields(raw.last { $0.0 == 3 }?.1 ?? [])
     return Value(
-      name: text(raw, 1), number: number(raw, 2), since: number(options, 50_006),
-      isDeprecated: number(options, 1) != 0)
+      name: text(raw, 1), number: number(raw, 2), since: number(options, 50_006))
   }
 
   private static func field(_ bytes: Bytes) -> Field {
@@ -118,7 +115,6 @@ struct Schema {
     field.name = text(raw, 1)
     field.since = number(options, 50_004)
     field.isWording = number(options, 50_005) != 0
-    field.isDeprecated = number(options, 3) != 0
     field.isOutputOnly = number(options, 50_008) != 0
     field.number = Int(number(raw, 3))
     field.isRepeated = number(raw, 4) == 3

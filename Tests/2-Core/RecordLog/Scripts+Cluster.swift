@@ -47,24 +47,19 @@ extension Scripts {
 
   private static let badQueues: [Change<Queue>] = [
     { $0.rate = RateLimit() }, { $0.weights = [Queue.FairnessWeight(key: "k", weight: 1)] },
-    { $0.windows = [ExclusionWindow()] }, { $0.depthLimitPerKey = 1 }, { $0.aging = .seconds(1) },
+    { $0.windows = [ExclusionWindow()] }, { $0.depthLimitPerKey = 1 },
     { $0.concurrencyPerKey = 1 }, { $0.description = long }, { $0.labels = tooManyLabels },
   ]
 
   private static let badSettings: [Change<Settings>] = [
-    { $0.batchItems = 1 }, { $0.batchBytes = 1 }, { $0.labels = 1 }, { $0.labelValueBytes = 1 },
     { $0.flowDepth = 1 }, { $0.flowWidth = 1 }, { $0.consumers = 1 },
-    { $0.attemptTimeout = .seconds(1) },
     { $0.retention = Retention(completed: Retention.Rule(count: 1)) },
     { $0.retention = Retention(failed: Retention.Rule(count: 1)) },
     { $0.retention = Retention(cancelled: Retention.Rule()) },
     { $0.eventRetention = Retention.Rule(count: 1) },
     { $0.eventRetention = Retention.Rule(bytes: 1) },
-    { $0.logBudgetBytesPerSecond = 1 }, { $0.logBudgetPercent = 1 }, { $0.bundleBytes = 1 },
-    { $0.liveExecutions = 1 }, { $0.listenersPerEvent = 1 }, { $0.lostLimit = 1 },
-    { $0.historyAge = .seconds(1) }, { $0.historyCount = 1 }, { $0.auditAge = .seconds(1) },
+    { $0.auditAge = .seconds(1) },
     { $0.redactionRules = ["a"] }, { $0.eventsMustBeDeclared = true },
-    { $0.followSystemZones = true },
   ]
 
   /// Each value is just outside its range.

@@ -100,8 +100,6 @@ extension Scripts {
     leader.expectRefused(
       .cancelExecution, CancelExecutionRequest(execution: delayed.text, grace: .seconds(1)))
     leader.expectRefused(
-      .cancelExecution, CancelExecutionRequest(execution: delayed.text, expectedVersion: 1))
-    leader.expectRefused(
       .cancelExecution, CancelExecutionRequest(execution: delayed.text, reason: long))
     leader.expectRefused(.cancelExecution, CancelExecutionRequest(execution: "no id"))
     leader.expectRefused(.cancelExecution, CancelExecutionRequest(execution: "7ZZZZZZZZZZZZ"))

@@ -217,7 +217,8 @@ extension Scripts {
     let chunk = LogChunk(execution: id, data: [1, 2, 3], uncompressedBytes: 30, token: token)
     let badChunks: [(inout LogChunk) -> Void] = [
       { $0.token = 0 }, { $0.execution = "" }, { $0.data = bytes(1 << 20 | 1) },
-      { $0.compression = .zlib }, { $0.uncompressedBytes = 1 << 20 | 1 }, { $0.offset = 7 },
+      { $0.compression = .unrecognized(2) }, { $0.uncompressedBytes = 1 << 20 | 1 },
+      { $0.offset = 7 },
       { $0.offset = .max },
     ]
     for change in badChunks {

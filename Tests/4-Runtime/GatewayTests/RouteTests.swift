@@ -61,12 +61,11 @@ import Units
       #expect(target != nil && target != .null, "\(pointer)")
     }
     #expect(document.value(at: "/components/schemas/TokenInput/required/0")?.text == "principal")
-    for name in ["Settings", "SettingsInput"] {
+    for name in ["Job", "JobInput"] {
       let fields = document.value(at: "/components/schemas/\(name)/properties")
-      #expect(fields?["historyAge"]?["deprecated"] == .bool(true))
-      #expect(fields?["historyAge"]?["description"]?.text == "Use `retention`.")
-      #expect(fields?["retention"]?["deprecated"] == nil)
+      #expect(fields?["stopOnError"] != nil && fields?["inheritValues"] == nil)
     }
+    #expect(document.value(at: "/components/schemas/Job.CleanupScope") == nil)
   }
 
   @Test func dateHasTheFormOfHTTP() {

@@ -10,15 +10,17 @@ import Units
 @Suite(.serialized) struct VersionCheckTests {
   @Test("the error names every unsupported field, and says what to do")
   func sentences() throws {
-    let method = Methods.SettingsService.updateSettings
-    let request = UpdateSettingsRequest(settings: Settings(historyAge: .hours(1), historyCount: 1))
-    let failure = try #require(VersionCheck.refusal(of: request.encoded(), method, at: 9))
-    #expect(failure.code == .unimplemented && failure.reason == .unimplemented)
+    var job = Job(name: "a")
+    (job.repeatOnChange, job.cleanupScope) = (false, .needs)
+    let (request, method) = (CreateJobRequest(job: job).encoded(), Methods.JobService.createJob)
+    #expect(VersionCheck.refusal(of: request, method, at: 12) == nil)
+    let failure = try #require(VersionCheck.refusal(of: request, method, at: 13))
+    #expect(failure.code == .invalidArgument && failure.reason == .fieldInvalid)
     #expect(
-      failure.message == "settings.history_age is deprecated. Use `retention`; "
-        + "settings.history_count is deprecated. Use `retention`")
-    #expect(failure.violations.map(\.field) == ["settings.history_age", "settings.history_count"])
-    #expect(failure.violations.first?.description == "deprecated. Use `retention`.")
+      failure.message
+        == "job.repeat_on_change was removed. Set `repeatOnChange` on the steps instead; "
+        + "job.cleanup_scope was removed. Set `undoes: none` on a step that only reports a failure")
+    #expect(failure.violations.map(\.field) == ["job.repeat_on_change", "job.cleanup_scope"])
     let newer = VersionCheck.failure([UnsupportedField(path: "job.rate", cause: .newer(4))], 3)
     #expect(
       newer.message
@@ -36,6 +38,16 @@ import Units
     let failure = try #require(VersionCheck.refusal(of: request, method, at: 3))
     #expect(failure.violations.map(\.field) == ["field 99"])
     #expect(failure.message.hasPrefix("this release does not recognize field 99"))
+  }
+
+  @Test("a field whose number is reserved is rejected, and not ignored")
+  func reservedFields() throws {
+    // Field 12 was `aging`.
+    var request = Bytes()
+    request.appendField(1, content: Queue(name: "a").encoded() + [0x62, 0x02, 0x08, 0x01])
+    let method = Methods.QueueService.updateQueue
+    let failure = try #require(VersionCheck.refusal(of: request, method, at: 12))
+    #expect(failure.violations.map(\.field) == ["queue: field 12"])
   }
 
   @Test("an unknown enum number is an invalid argument")
@@ -68,21 +80,19 @@ import Units
   func notLogged() async throws {
     let cluster = try await ServiceCluster.start(1)
     try await ServicesTests.job(cluster)
-    let update = UpdateQueueRequest(queue: Queue(name: "a", aging: .seconds(1)))
-    let made: EnqueueResponse = try await cluster.ask(
-      0, Methods.ExecutionService.enqueue, EnqueueRequest(job: "a"))
-    var delete = DeleteExecutionRequest(execution: made.execution)
-    delete.expectedVersion = 1
+    var job = Job(name: "b", command: "true")
+    job.strictOutputs = true
+    let update = UpdateJobRequest(job: Job(name: "a"), updateMask: ["exact_integers"])
     var requests: [(Messages.Method, any WireMessage, String)] = []
     for _ in 0..<50 {
-      requests.append((Methods.QueueService.updateQueue, update, "aging"))
-      requests.append((Methods.ExecutionService.deleteExecution, delete, "expected_version"))
+      requests.append((Methods.JobService.createJob, CreateJobRequest(job: job), "strict_outputs"))
+      requests.append((Methods.JobService.updateJob, update, "exact_integers"))
     }
     let before = try await cluster.status(0).committed
     for (method, request, field) in requests {
       let answer = try await cluster.call(0, method, request)
-      #expect(answer.code == .unimplemented, "\(answer.text)")
-      #expect(answer.text.contains("\(field) is deprecated"), "\(answer.text)")
+      #expect(answer.code == .invalidArgument, "\(answer.text)")
+      #expect(answer.text.contains("job.\(field) was removed"), "\(answer.text)")
     }
     // The leader may log its own commands in between.
     let after = try await cluster.status(0).committed

@@ -227,17 +227,6 @@ import Units
     #expect(worker.hello?.held.isEmpty == true)
   }
 
-  @Test func dropsChangesThatTheWelcomeReportsAsAnswered() {
-    var worker = SimulatedWorker.connected()
-    worker.lease(5)
-    worker.end(5)
-    worker.step(.closed(reason: "reset", isExpired: false))
-    worker.run(30)
-    worker.welcome(answered: 1)
-    #expect(worker.endReports.isEmpty)
-    #expect(worker.state.attempts.isEmpty)
-  }
-
   @Test func repeatsOldChangesBeforeItSendsNewOnes() {
     var worker = SimulatedWorker.connected()
     for token in [5, 6] as [UInt64] { worker.lease(token) }
@@ -289,14 +278,6 @@ import Units
     worker.end(8)
     worker.end(9)
     #expect(worker.state.changes.allSatisfy { $0.isSent })
-  }
-
-  @Test func followsARedirect() {
-    var worker = SimulatedWorker.connected()
-    worker.lease(5)
-    worker.step(.redirect(address: "n2:7400"))
-    #expect(worker.actions.prefix(2) == [.prefer("n2:7400"), .disconnect])
-    #expect(worker.hello?.held.map(\.token) == [5])
   }
 
   @Test func ignoresALeaseItAlreadyReceived() {

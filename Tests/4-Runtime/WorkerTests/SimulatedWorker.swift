@@ -53,13 +53,12 @@ struct SimulatedWorker {
   }
 
   mutating func welcome(
-    _ session: String = "s1", held: Set<UInt64> = [], answered: UInt64 = 0, draining: Bool = false
+    _ session: String = "s1", held: Set<UInt64> = [], draining: Bool = false
   ) {
     step(
       .welcome(
         WorkerInput.Welcome(
-          session: session, ttl: .seconds(9), stillHeld: held, lastAnswered: answered,
-          isDraining: draining)))
+          session: session, ttl: .seconds(9), stillHeld: held, isDraining: draining)))
   }
 
   mutating func lease(_ token: UInt64, _ change: (inout Grant) -> Void = { _ in }) {

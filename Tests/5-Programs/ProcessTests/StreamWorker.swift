@@ -124,7 +124,7 @@ actor StreamWorker {
     case .results(let results):
       for result in results.results { handleResult(result) }
       credit()
-    case .drain, .redirect, .beat, .cancel, nil: break
+    case .drain, .beat, .cancel, nil: break
     }
   }
 

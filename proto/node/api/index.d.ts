@@ -8,7 +8,7 @@ type Dashed<T> = T extends `${infer First}_${infer Rest}` ? `${First}-${Dashed<R
 /** A value of an enum, such as "BUFFER_ONE", "buffer_one" or "buffer-one". */
 export type Choice<T extends string> = T | Lowercase<T> | Dashed<Lowercase<T>>;
 export type Access_Role = "ROLE_UNSPECIFIED" | "VIEWER" | "OPERATOR" | "PUBLISHER" | "WORKER" | "ADMIN" | "ANYONE" | "RUNNER" | "BACKUP" | "SYNCER" | "APPROVER" | "REPORTER";
-export type Warning_Code = "CODE_UNSPECIFIED" | "FIELD_WITHOUT_EFFECT" | "WINDOWS_LINE_ENDINGS" | "UNKNOWN_ZONE" | "SECRET_UNAVAILABLE" | "HANDLER_NOT_IN_BUNDLE" | "HANDLER_INVALID" | "HANDLER_NOT_CALLED" | "HANDLER_NOT_CHECKED" | "NO_MAIL_DOMAIN" | "NOTIFICATIONS_BLOCKED" | "NO_WORKER" | "MODULE_DISABLED" | "JOB_DELETED" | "MODULE_OUT_OF_SYNC" | "ENABLED_BY_OMISSION" | "SCHEDULE_DELETED_BY_OMISSION" | "PLACEMENT_CHANGED" | "OWNER_CHANGED" | "MORE_WARNINGS" | "SCHEDULES_NOT_RESTORED" | "CLOCK_JUMPED" | "CLUSTER_TIME_AHEAD" | "WORKER_FAILED" | "MEMBER_NOT_REPORTING" | "MEMBER_SILENT" | "MEMBER_UNREACHABLE" | "CLUSTER_HELD" | "UPGRADE_INCOMPLETE" | "STATE_DISPUTED" | "CERTIFICATE_VALIDITY" | "CERTIFICATE_FILES" | "PLAINTEXT_ALLOWED" | "SECRET_KEY_UNAVAILABLE" | "NODE_WORKER_FAILED" | "ADMIN_TOKEN_EXPIRING" | "HEARTBEAT_FAILING" | "WORKER_IDLE" | "WORKERS_SILENT" | "WORKERS_ON_ABSENT_HOSTS" | "WORKERS_DRAINING" | "IDEMPOTENCY_KEYS_HIGH" | "STEP_JOB_MISSING" | "OVERLOADED" | "NO_PROGRESS" | "MEMBER_IMPAIRED" | "SLOW_SYNCS" | "UNDONE_BY_SYNC" | "RISKY_DEFAULT" | "EDITION_REMOVED" | "HOSTS_OMITTED" | "HOSTS_DIFFER" | "REBOOT_NOT_EXPECTED" | "TEAM_SYNC_FAILED" | "STOP_UNDONE" | "MEMBER_MOVED" | "WORK_ORPHANED" | "RUN_IN_PROGRESS" | "RUN_OVERLAPS" | "FAILURE_OPEN" | "LATER_SUCCESS" | "SCHEDULE_VALUES_DIFFER" | "OTHER_SUCCESS" | "OUTCOME_UNKNOWN";
+export type Warning_Code = "CODE_UNSPECIFIED" | "FIELD_WITHOUT_EFFECT" | "WINDOWS_LINE_ENDINGS" | "UNKNOWN_ZONE" | "SECRET_UNAVAILABLE" | "HANDLER_NOT_IN_BUNDLE" | "HANDLER_INVALID" | "HANDLER_NOT_CALLED" | "HANDLER_NOT_CHECKED" | "NO_MAIL_DOMAIN" | "NOTIFICATIONS_BLOCKED" | "NO_WORKER" | "MODULE_DISABLED" | "JOB_DELETED" | "MODULE_OUT_OF_SYNC" | "ENABLED_BY_OMISSION" | "SCHEDULE_DELETED_BY_OMISSION" | "PLACEMENT_CHANGED" | "OWNER_CHANGED" | "MORE_WARNINGS" | "SCHEDULES_NOT_RESTORED" | "CLOCK_JUMPED" | "CLUSTER_TIME_AHEAD" | "WORKER_FAILED" | "MEMBER_NOT_REPORTING" | "MEMBER_SILENT" | "MEMBER_UNREACHABLE" | "CLUSTER_HELD" | "UPGRADE_INCOMPLETE" | "STATE_DISPUTED" | "CERTIFICATE_VALIDITY" | "CERTIFICATE_FILES" | "PLAINTEXT_ALLOWED" | "SECRET_KEY_UNAVAILABLE" | "NODE_WORKER_FAILED" | "ADMIN_TOKEN_EXPIRING" | "HEARTBEAT_FAILING" | "WORKER_IDLE" | "WORKERS_SILENT" | "WORKERS_ON_ABSENT_HOSTS" | "WORKERS_DRAINING" | "IDEMPOTENCY_KEYS_HIGH" | "STEP_JOB_MISSING" | "OVERLOADED" | "NO_PROGRESS" | "MEMBER_IMPAIRED" | "SLOW_SYNCS" | "UNDONE_BY_SYNC" | "HOSTS_OMITTED" | "HOSTS_DIFFER" | "REBOOT_NOT_EXPECTED" | "TEAM_SYNC_FAILED" | "STOP_UNDONE" | "MEMBER_MOVED" | "WORK_ORPHANED" | "RUN_IN_PROGRESS" | "RUN_OVERLAPS" | "FAILURE_OPEN" | "LATER_SUCCESS" | "SCHEDULE_VALUES_DIFFER" | "OTHER_SUCCESS" | "OUTCOME_UNKNOWN" | "CHANGED_BY_UPGRADE";
 export type RetryPolicy_Backoff = "BACKOFF_UNSPECIFIED" | "FIXED" | "EXPONENTIAL";
 export type RetryPolicy_OnLost = "ON_LOST_UNSPECIFIED" | "REPEAT" | "FAIL";
 export type Deduplication_Conflict = "CONFLICT_UNSPECIFIED" | "KEEP" | "REPLACE" | "AFTER" | "REFUSE" | "THROTTLE" | "DEBOUNCE";
@@ -18,11 +18,16 @@ export type NotifyPolicy_Kind = "KIND_UNSPECIFIED" | "FAILED" | "RECOVERED" | "R
 export type JobHealth_State = "STATE_UNSPECIFIED" | "HEALTHY" | "FAILING" | "OVERDUE" | "STUCK" | "STALE";
 export type JobHealth_Reason = "REASON_UNSPECIFIED" | "LAST_RUN_FAILED" | "RUNNING_TOO_LONG" | "RUNS_SKIPPED" | "WORKER_LOST" | "NO_WORKER" | "WAITING_TOO_LONG" | "PAUSED" | "NO_RECENT_SUCCESS" | "STOP_FAILED" | "SUCCESS_MISSING" | "STOPPED" | "PAUSE_IMPOSED" | "HOST_LEFT_OUT" | "WORK_SKIPPED" | "RUNS_TWICE";
 export type LogPolicy_Overflow = "OVERFLOW_UNSPECIFIED" | "TRUNCATE" | "FAIL";
-export type Operation_Kind = "KIND_UNSPECIFIED" | "REQUEUE" | "DISCARD" | "CANCEL" | "PURGE" | "REPRIORITIZE" | "BACKFILL" | "REPLAY" | "RETENTION" | "DELETE" | "MAKE_UP";
+export type Operation_Kind = "KIND_UNSPECIFIED" | "REQUEUE" | "DISCARD" | "CANCEL" | "PURGE" | "REPRIORITIZE" | "BACKFILL" | "REPLAY";
 export type Operation_State = "STATE_UNSPECIFIED" | "RUNNING" | "SUCCEEDED" | "FAILED" | "CANCELLED" | "DRY_RUN";
+export type Schedule_Overlap = "OVERLAP_UNSPECIFIED" | "ALLOW" | "SKIP" | "BUFFER_ONE" | "BUFFER_ALL" | "CANCEL_OTHER" | "TERMINATE_OTHER";
+export type Schedule_CatchUp = "CATCH_UP_UNSPECIFIED" | "LATEST" | "EACH" | "NOTHING";
+export type Interval_Unit = "UNIT_UNSPECIFIED" | "SECOND" | "MINUTE" | "HOUR" | "DAY" | "WEEK" | "MONTH" | "YEAR";
+export type ForecastResponse_Outlook = "OUTLOOK_UNSPECIFIED" | "EXPECTED" | "EXCLUDED" | "SUSPENDED";
+export type Skip_Reason = "REASON_UNSPECIFIED" | "OVERLAP" | "BUFFER_FULL" | "PAUSED" | "MISSED" | "FROZEN" | "EXCLUDED" | "ASKED" | "DISABLED" | "HELD" | "QUEUE_FULL" | "ALREADY_RAN";
 export type Execution_State = "STATE_UNSPECIFIED" | "PENDING" | "RUNNING" | "COMPLETED" | "FAILED" | "TIMEOUT" | "CANCELLED" | "DELAYED" | "BLOCKED" | "EXPIRED";
 export type Execution_ChildPolicy = "CHILD_POLICY_UNSPECIFIED" | "FAIL_PARENT" | "CONTINUE" | "IGNORE";
-export type Execution_Origin = "ORIGIN_UNSPECIFIED" | "CALL" | "MANUAL" | "SCHEDULE" | "EVENT" | "PARENT" | "REQUEUE" | "BACKFILL" | "REPLAY" | "HANDLER" | "BOOT";
+export type Execution_Origin = "ORIGIN_UNSPECIFIED" | "CALL" | "MANUAL" | "SCHEDULE" | "EVENT" | "PARENT" | "REQUEUE" | "BACKFILL" | "HANDLER" | "BOOT";
 export type OmittedHosts_Reason = "REASON_UNSPECIFIED" | "ABSENT" | "SSH_HOST" | "UNSUITABLE";
 export type Waiting_Reason = "REASON_UNSPECIFIED" | "NOT_BEFORE" | "PARENTS" | "APPROVAL" | "QUEUE_PAUSED" | "JOB_DISABLED" | "JOB_LIMIT" | "KEY_LIMIT" | "POOL" | "RATE" | "WINDOW" | "HELD" | "NO_WORKER" | "NO_CAPACITY" | "BEHIND" | "FROZEN" | "QUEUE_LIMIT" | "PREDECESSOR" | "CHILDREN" | "REPORT";
 export type Waiting_Subject = "SUBJECT_UNSPECIFIED" | "JOB" | "MODULE" | "QUEUE" | "SHARED_POOL";
@@ -34,17 +39,12 @@ export type LogLine_Stream = "STREAM_UNSPECIFIED" | "STDOUT" | "STDERR" | "SYSTE
 export type SearchLogsResponse_Limit = "LIMIT_UNSPECIFIED" | "MATCHES" | "BYTES" | "TIME";
 export type RunPlan_Value_Source = "SOURCE_UNSPECIFIED" | "REQUEST" | "SCHEDULE" | "EARLIER_RUN" | "JOB_DEFAULT";
 export type ExecutionChanges_Change_Kind = "KIND_UNSPECIFIED" | "DEFINITION" | "BUNDLE" | "SECRET" | "HOST" | "PARAMETER";
-export type Schedule_Overlap = "OVERLAP_UNSPECIFIED" | "ALLOW" | "SKIP" | "BUFFER_ONE" | "BUFFER_ALL" | "CANCEL_OTHER" | "TERMINATE_OTHER";
-export type Schedule_CatchUp = "CATCH_UP_UNSPECIFIED" | "LATEST" | "EACH" | "NOTHING";
-export type Interval_Unit = "UNIT_UNSPECIFIED" | "SECOND" | "MINUTE" | "HOUR" | "DAY" | "WEEK" | "MONTH" | "YEAR";
-export type ForecastResponse_Outlook = "OUTLOOK_UNSPECIFIED" | "EXPECTED" | "EXCLUDED" | "SUSPENDED";
-export type Skip_Reason = "REASON_UNSPECIFIED" | "OVERLAP" | "BUFFER_FULL" | "PAUSED" | "MISSED" | "FROZEN" | "EXCLUDED" | "ASKED" | "DISABLED" | "HELD" | "QUEUE_FULL" | "ALREADY_RAN";
 export type Hold_Scope = "SCOPE_UNSPECIFIED" | "KEY" | "QUEUE" | "POOL" | "JOB";
-export type LogChunk_Compression = "COMPRESSION_UNSPECIFIED" | "NONE" | "ZLIB";
+export type LogChunk_Compression = "COMPRESSION_UNSPECIFIED" | "NONE";
 export type CrashReport_Evidence = "EVIDENCE_UNSPECIFIED" | "PROCESSES_GONE" | "REBOOTED";
-export type Worker_State = "STATE_UNSPECIFIED" | "ACTIVE" | "DRAINING" | "DRAINED" | "SET_ASIDE" | "LOST";
+export type Worker_State = "STATE_UNSPECIFIED" | "ACTIVE" | "DRAINING" | "DRAINED";
 export type FreezeRequest_Scope = "SCOPE_UNSPECIFIED" | "SCHEDULES" | "QUEUES" | "MODULES" | "EVERYTHING";
-export type ClusterMember_Role = "ROLE_UNSPECIFIED" | "LEADER" | "FOLLOWER" | "CANDIDATE" | "LEARNER" | "OUTSIDE" | "LEAVING" | "ANNOUNCED";
+export type ClusterMember_Role = "ROLE_UNSPECIFIED" | "LEADER" | "FOLLOWER" | "CANDIDATE" | "LEARNER" | "LEAVING" | "ANNOUNCED";
 export type ClusterMember_DiskLevel = "DISK_LEVEL_UNSPECIFIED" | "NORMAL" | "LOW" | "CRITICAL";
 export type ClusterMember_Transport = "TRANSPORT_UNSPECIFIED" | "PLAINTEXT" | "MIXED" | "TLS";
 export type ClusterMember_Impairment = "IMPAIRMENT_UNSPECIFIED" | "LOG_SYNC" | "STATE_WRITE" | "STATE_READ" | "EVENT_LOOP" | "REPLICATION";
@@ -55,10 +55,8 @@ export type ReleaseRequest_MakeUp = "MAKE_UP_UNSPECIFIED" | "NOTHING" | "LATEST"
 export type Consumer_Mode = "MODE_UNSPECIFIED" | "STRICT" | "KEYED" | "FREE";
 export type Host_State = "STATE_UNSPECIFIED" | "ONLINE" | "AWAY";
 export type Host_AwayReason = "AWAY_REASON_UNSPECIFIED" | "DISCONNECTED" | "LOST" | "SILENT" | "UNREACHABLE" | "NO_WORKER";
-export type Job_CleanupScope = "CLEANUP_SCOPE_UNSPECIFIED" | "RUN" | "NEEDS";
 export type FlowStep_When = "WHEN_UNSPECIFIED" | "SUCCESS" | "FAILURE" | "ALWAYS";
-export type FlowStep_RetryScope = "RETRY_SCOPE_UNSPECIFIED" | "FLOW" | "COMMANDS";
-export type JobRevision_Cause = "CAUSE_UNSPECIFIED" | "CREATED" | "UPDATED" | "DEPLOYED" | "ENABLED" | "DISABLED" | "SCHEDULE_CHANGED" | "ROLLED_BACK";
+export type JobRevision_Cause = "CAUSE_UNSPECIFIED" | "CREATED" | "UPDATED" | "DEPLOYED" | "ENABLED" | "DISABLED" | "SCHEDULE_CHANGED" | "ROLLED_BACK" | "UPGRADED";
 export type DeleteJobRequest_LiveExecutions = "LIVE_EXECUTIONS_UNSPECIFIED" | "REFUSE" | "CANCEL" | "ORPHAN";
 export type ApplyJobsResponse_Item_Change = "CHANGE_UNSPECIFIED" | "CREATED" | "UPDATED" | "UNCHANGED" | "DELETED";
 export type DiagnoseResponse_Verdict = "VERDICT_UNSPECIFIED" | "GOOD" | "WARNING" | "BAD";
@@ -180,8 +178,8 @@ export interface Token { id: string; principal: string; expireTime?: Date; subje
 export interface TokenInput { id?: string; principal?: string; expireTime?: Date | string; subject?: string; previousExpireTime?: Date | string; parent?: string; fixedExpiry?: boolean; renewable?: boolean; renewTime?: Date | string; displayName?: string; createTime?: Date | string; creator?: string; }
 export interface CreateTokenRequest { token?: Token; lifetime?: number; secretHash: Uint8Array; binding?: Binding; }
 export interface CreateTokenRequestInput { token?: TokenInput; lifetime?: Duration; secretHash?: Uint8Array; binding?: BindingInput; }
-export interface CreateTokenResponse { token?: Token; binding?: Binding; }
-export interface CreateTokenResponseInput { token?: TokenInput; binding?: BindingInput; }
+export interface CreateTokenResponse { token?: Token; secret: string; binding?: Binding; }
+export interface CreateTokenResponseInput { token?: TokenInput; secret?: string; binding?: BindingInput; }
 export interface ListTokensRequest { pageSize: number; pageToken: string; filter: string; orderBy: string; }
 export interface ListTokensRequestInput { pageSize?: number; pageToken?: string; filter?: string; orderBy?: string; }
 export interface ListTokensResponse { tokens: Token[]; nextPageToken: string; }
@@ -302,6 +300,99 @@ export interface CancelOperationRequest { operation: string; }
 export interface CancelOperationRequestInput { operation?: string; }
 export interface WaitOperationRequest { operation: string; }
 export interface WaitOperationRequestInput { operation?: string; }
+export interface Schedule { name: string; id: string; version: number; job: string; cron?: string; interval?: Interval; atTime?: Date; zone: string; enabled?: boolean; overlap: Schedule_Overlap; catchUp: Schedule_CatchUp; payload?: any; contentType: string; description: string; createTime?: Date; updateTime?: Date; labels: Record<string, string>; creator: string; startTime?: Date; endTime?: Date; maxRuns: number; exclusions: ExclusionWindow[]; calendars: string[]; jitter?: number; spread?: number; bufferLimit: number; catchUpWindow?: number; catchUpLimit: number; lateness?: number; pauseOnFailure: boolean; queue: string; priority: number; pause?: Pause; nextRunTime?: Date; lastRunTime?: Date; lastExecution: string; runs: number; skips: number; missed: number; buffered: number; skippedTimes: Date[]; skipNext: number; toBeComputed: boolean; warnings: string[]; liveExecutions: number; nextRunSkipped: boolean; authors: string[]; }
+export interface ScheduleInput {
+  /** The name of the schedule, which is unique within its job. A schedule that is created without a name is named `default` or, if that name is taken, `schedule-2`, `schedule-3` and so on. */ name?: string;
+  /** The job that the schedule runs. Required. */ job?: string;
+  /** A cron expression with five fields, or six with seconds first. */ cron?: string;
+  /** A fixed interval between runs. */ interval?: IntervalInput | Duration | `${number}${"mo" | "y"}`;
+  /** The time of a single run. */ atTime?: Date | string;
+  /** The IANA time zone, such as `Europe/Berlin`. The default is UTC. */ zone?: string;
+  /**  */ enabled?: boolean;
+  /** What happens at a scheduled time while an earlier execution is still live. The default is SKIP. */ overlap?: Choice<Schedule_Overlap>;
+  /** Which missed runs are started late. The default is LATEST. */ catchUp?: Choice<Schedule_CatchUp>;
+  /** The input of each execution. */ payload?: unknown;
+  /** The media type of `payload`. The default is `application/json`. */ contentType?: string;
+  /** A description of the schedule. */ description?: string;
+  /** Labels for finding the schedule in lists. */ labels?: Record<string, string>;
+  /** No run is scheduled before this time. */ startTime?: Date | string;
+  /** No run is scheduled after this time. */ endTime?: Date | string;
+  /** The maximum number of runs. 0 means no limit. Triggers, backfills and skipped runs do not count. */ maxRuns?: number;
+  /** Runs that are scheduled inside these windows are skipped. There may be at most 16 windows. */ exclusions?: ReadonlyArray<ExclusionWindowInput>;
+  /** The names of at most 8 calendars. Runs that are scheduled on their days or inside their windows are skipped. */ calendars?: ReadonlyArray<string>;
+  /** The maximum random delay of each execution, at most 24 hours. A new delay is drawn for each run. */ jitter?: Duration;
+  /** Shifts every scheduled time by the same offset, which is less than this duration (at most 24 hours). The offset is derived from the schedule's ID, so it never changes. */ spread?: Duration;
+  /** The maximum number of buffered runs with the overlap policy BUFFER_ALL. The default is 1,000. */ bufferLimit?: number;
+  /** Missed runs that are older than this are never started. The default is the cluster's setting, initially 24 hours. */ catchUpWindow?: Duration;
+  /** The maximum number of missed runs that the catch-up policy EACH starts, at most 200. The default is 100. */ catchUpLimit?: number;
+  /** How late the cluster may process a scheduled run before the run counts as missed. The default is the cluster's setting, initially 60 seconds. */ lateness?: Duration;
+  /** If true, the schedule is paused when a run ends as FAILED, TIMEOUT or EXPIRED. A failed run of a backfill stops the backfill instead. */ pauseOnFailure?: boolean;
+  /** The queue for the schedule's executions. The default is the job's queue. */ queue?: string;
+  /** The priority, from 1 (highest) to 9 (lowest). The default is the job's priority. */ priority?: number;
+  /** The IANA time zone, such as `Europe/Berlin`. The default is UTC. */ timezone?: string;
+  /** A fixed interval between runs. */ every?: IntervalInput | Duration | `${number}${"mo" | "y"}`;
+  /** The time from which the intervals are counted. The default is the schedule's start time, or else its creation time. */ anchorTime?: Date | string;
+  /** The time of a single run. */ at?: Date | string; }
+export interface Interval { every: number; unit: Interval_Unit; anchorTime?: Date; }
+export interface IntervalInput { every?: number | Duration | `${number}${"mo" | "y"}`; unit?: Choice<Interval_Unit>; anchorTime?: Date | string; }
+export interface Pause { note: string; author: string; startTime?: Date; untilTime?: Date; permanent: boolean; }
+export interface PauseInput { note?: string; author?: string; startTime?: Date | string; untilTime?: Date | string; permanent?: boolean; }
+export interface CreateScheduleRequest { schedule?: Schedule; validateOnly: boolean; }
+export interface CreateScheduleRequestInput { schedule?: ScheduleInput; validateOnly?: boolean; }
+export interface GetScheduleRequest { schedule: string; }
+export interface GetScheduleRequestInput { schedule?: string; }
+export interface ListSchedulesRequest { pageSize: number; pageToken: string; filter: string; orderBy: string; job: string; }
+export interface ListSchedulesRequestInput { pageSize?: number; pageToken?: string; filter?: string; orderBy?: string; job?: string; }
+export interface ListSchedulesResponse { schedules: Schedule[]; nextPageToken: string; counts: Count[]; note?: ListNote; }
+export interface ListSchedulesResponseInput { schedules?: ReadonlyArray<ScheduleInput>; nextPageToken?: string; counts?: ReadonlyArray<CountInput>; note?: ListNoteInput; }
+export interface UpdateScheduleRequest { schedule?: Schedule; updateMask?: FieldMask; expectedVersion: number; validateOnly: boolean; }
+export interface UpdateScheduleRequestInput { schedule?: ScheduleInput; updateMask?: FieldMaskInput; expectedVersion?: number; validateOnly?: boolean; }
+export interface DeleteScheduleRequest { schedule: string; expectedVersion: number; validateOnly: boolean; }
+export interface DeleteScheduleRequestInput { schedule?: string; expectedVersion?: number; validateOnly?: boolean; }
+export interface PauseScheduleRequest { schedule: string; note: string; untilTime?: Date; permanent: boolean; }
+export interface PauseScheduleRequestInput { schedule?: string; note?: string; untilTime?: Date | string; permanent?: boolean; }
+export interface ResumeScheduleRequest { schedule: string; }
+export interface ResumeScheduleRequestInput { schedule?: string; }
+export interface TriggerScheduleRequest { schedule: string; overlap: Schedule_Overlap; payload?: any; contentType: string; }
+export interface TriggerScheduleRequestInput { schedule?: string; overlap?: Choice<Schedule_Overlap>; payload?: unknown; contentType?: string; }
+export interface TriggerScheduleResponse { execution: string; skipped: boolean; reason: string; }
+export interface TriggerScheduleResponseInput { execution?: string; skipped?: boolean; reason?: string; }
+export interface SkipDueTimesRequest { schedule: string; count: number; dueTimes: Date[]; undo: boolean; }
+export interface SkipDueTimesRequestInput { schedule?: string; count?: number; dueTimes?: ReadonlyArray<Date | string>; undo?: boolean; }
+export interface ForecastRequest { range?: TimeRange; filter: string; pageSize: number; pageToken: string; }
+export interface ForecastRequestInput { range?: TimeRangeInput; filter?: string; pageSize?: number; pageToken?: string; }
+export interface ForecastResponse { items: ForecastResponse_Item[]; nextPageToken: string; }
+export interface ForecastResponseInput { items?: ReadonlyArray<ForecastResponse_ItemInput>; nextPageToken?: string; }
+export interface ForecastResponse_Item { schedule: string; job: string; dueTime?: Date; usualDuration?: number; note: string; skipped: boolean; zone: string; outlook: ForecastResponse_Outlook; }
+export interface ForecastResponse_ItemInput { schedule?: string; job?: string; dueTime?: Date | string; usualDuration?: Duration; note?: string; skipped?: boolean; zone?: string; outlook?: Choice<ForecastResponse_Outlook>; }
+export interface BackfillScheduleRequest { schedule: string; range?: TimeRange; overlap: Schedule_Overlap; rate?: RateLimit; validateOnly: boolean; skip: string; stopOnFailure: boolean; }
+export interface BackfillScheduleRequestInput { schedule?: string; range?: TimeRangeInput; overlap?: Choice<Schedule_Overlap>; rate?: RateLimitInput | `${number}/${string}`; validateOnly?: boolean; skip?: string; stopOnFailure?: boolean; }
+export interface PreviewScheduleRequest { schedule: string; definition?: Schedule; afterTime?: Date; count: number; }
+export interface PreviewScheduleRequestInput { schedule?: string; definition?: ScheduleInput; afterTime?: Date | string; count?: number; }
+export interface PreviewScheduleResponse { items: PreviewScheduleResponse_Item[]; words: string; ends: boolean; warnings: string[]; }
+export interface PreviewScheduleResponseInput { items?: ReadonlyArray<PreviewScheduleResponse_ItemInput>; words?: string; ends?: boolean; warnings?: ReadonlyArray<string>; }
+export interface PreviewScheduleResponse_Item { dueTime?: Date; local: string; note: string; utcOffset?: number; }
+export interface PreviewScheduleResponse_ItemInput { dueTime?: Date | string; local?: string; note?: string; utcOffset?: Duration; }
+export interface Skip { id: string; schedule: string; range?: TimeRange; count: number; reason: Skip_Reason; on: string; madeUpBy: string; recordTime?: Date; }
+export interface SkipInput { id?: string; schedule?: string; range?: TimeRangeInput; count?: number; reason?: Choice<Skip_Reason>; on?: string; madeUpBy?: string; recordTime?: Date | string; }
+export interface ListSkipsRequest { pageSize: number; pageToken: string; filter: string; orderBy: string; schedule: string; }
+export interface ListSkipsRequestInput { pageSize?: number; pageToken?: string; filter?: string; orderBy?: string; schedule?: string; }
+export interface ListSkipsResponse { skips: Skip[]; nextPageToken: string; }
+export interface ListSkipsResponseInput { skips?: ReadonlyArray<SkipInput>; nextPageToken?: string; }
+export interface Calendar { name: string; id: string; version: number; description: string; zone: string; days: string[]; windows: ExclusionWindow[]; createTime?: Date; updateTime?: Date; labels: Record<string, string>; creator: string; schedules: string[]; }
+export interface CalendarInput { name?: string; id?: string; version?: number; description?: string; zone?: string; days?: ReadonlyArray<string>; windows?: ReadonlyArray<ExclusionWindowInput>; createTime?: Date | string; updateTime?: Date | string; labels?: Record<string, string>; creator?: string; schedules?: ReadonlyArray<string>; }
+export interface CreateCalendarRequest { calendar?: Calendar; validateOnly: boolean; }
+export interface CreateCalendarRequestInput { calendar?: CalendarInput; validateOnly?: boolean; }
+export interface GetCalendarRequest { calendar: string; }
+export interface GetCalendarRequestInput { calendar?: string; }
+export interface ListCalendarsRequest { pageSize: number; pageToken: string; filter: string; orderBy: string; }
+export interface ListCalendarsRequestInput { pageSize?: number; pageToken?: string; filter?: string; orderBy?: string; }
+export interface ListCalendarsResponse { calendars: Calendar[]; nextPageToken: string; }
+export interface ListCalendarsResponseInput { calendars?: ReadonlyArray<CalendarInput>; nextPageToken?: string; }
+export interface UpdateCalendarRequest { calendar?: Calendar; updateMask?: FieldMask; expectedVersion: number; validateOnly: boolean; }
+export interface UpdateCalendarRequestInput { calendar?: CalendarInput; updateMask?: FieldMaskInput; expectedVersion?: number; validateOnly?: boolean; }
+export interface DeleteCalendarRequest { calendar: string; expectedVersion: number; validateOnly: boolean; }
+export interface DeleteCalendarRequestInput { calendar?: string; expectedVersion?: number; validateOnly?: boolean; }
 export interface Execution { id: string; state: Execution_State; job: string; jobVersion: number; queue: string; priority: number; attempt: number; maxAttempts: number; payload?: any; contentType: string; result?: any; resultContentType: string; error: string; waiting?: Waiting; cancelling: boolean; createTime?: Date; labels: Record<string, string>; creator: string; dueTime?: Date; startTime?: Date; endTime?: Date; duration?: number; attempts: Attempt[]; worker: string; endReason: string; deadLetter: boolean; dedupKey: string; concurrencyKey: string; fairnessKey: string; bundle: string; handler: string; module: string; origin: Execution_Origin; due?: DueTime; parent: string; childPolicy: Execution_ChildPolicy; children: number; childrenOpen: number; requeuedFrom: string; requeuedAs: string; causation: string; correlation: string; trace?: TraceContext; progress?: ExecutionProgress; startByTime?: Date; finishByTime?: Date; notBeforeTime?: Date; logBytes: number; logDroppedBytes: number; approval?: ApprovalState; pools: PoolClaim[]; placement?: Placement; target?: Target; flowDepth: number; payloadBytes: number; resultBytes: number; warnings: string[]; retry?: RetryPolicy; timeouts?: Timeouts; logs: string; cancelReason: string; step: string; host: string; disposition: EnqueueResponse_Disposition; workerHost: string; workerLostTime?: Date; item?: any; command: string; failedPart?: FailedPart; parameters: Record<string, string>; stopError: string; run: string; runHost: string; lostHosts: string[]; omittedHosts: OmittedHosts[]; awaitingReboot: boolean; reportError: string; watched: boolean; dismissed: boolean; }
 export interface ExecutionInput { id?: string; state?: Choice<Execution_State>; job?: string; jobVersion?: number; queue?: string; priority?: number; attempt?: number; maxAttempts?: number; payload?: unknown; contentType?: string; result?: unknown; resultContentType?: string; error?: string; waiting?: WaitingInput; cancelling?: boolean; createTime?: Date | string; labels?: Record<string, string>; creator?: string; dueTime?: Date | string; startTime?: Date | string; endTime?: Date | string; duration?: Duration; attempts?: ReadonlyArray<AttemptInput>; worker?: string; endReason?: string; deadLetter?: boolean; dedupKey?: string; concurrencyKey?: string; fairnessKey?: string; bundle?: string; handler?: string; module?: string; origin?: Choice<Execution_Origin>; due?: DueTimeInput; parent?: string; childPolicy?: Choice<Execution_ChildPolicy>; children?: number; childrenOpen?: number; requeuedFrom?: string; requeuedAs?: string; causation?: string; correlation?: string; trace?: TraceContextInput; progress?: ExecutionProgressInput; startByTime?: Date | string; finishByTime?: Date | string; notBeforeTime?: Date | string; logBytes?: number; logDroppedBytes?: number; approval?: ApprovalStateInput; pools?: ReadonlyArray<PoolClaimInput | string>; placement?: PlacementInput; target?: TargetInput | number | "all" | "one"; flowDepth?: number; payloadBytes?: number; resultBytes?: number; warnings?: ReadonlyArray<string>; retry?: RetryPolicyInput; timeouts?: TimeoutsInput; logs?: string; cancelReason?: string; step?: string; host?: string; disposition?: Choice<EnqueueResponse_Disposition>; workerHost?: string; workerLostTime?: Date | string; item?: unknown; command?: string; failedPart?: FailedPartInput; parameters?: Record<string, string>; stopError?: string; run?: string; runHost?: string; lostHosts?: ReadonlyArray<string>; omittedHosts?: ReadonlyArray<OmittedHostsInput>; awaitingReboot?: boolean; reportError?: string; watched?: boolean; dismissed?: boolean; }
 export interface OmittedHosts { reason: OmittedHosts_Reason; hosts: string[]; hostCount: number; }
@@ -444,99 +535,6 @@ export interface ExecutionChanges { lastSuccess: string; lastSuccessTime?: Date;
 export interface ExecutionChangesInput { lastSuccess?: string; lastSuccessTime?: Date | string; lastSuccessHost?: string; changes?: ReadonlyArray<ExecutionChanges_ChangeInput>; incomplete?: boolean; }
 export interface ExecutionChanges_Change { kind: ExecutionChanges_Change_Kind; job: string; subject: string; before: string; after: string; author: string; time?: Date; }
 export interface ExecutionChanges_ChangeInput { kind?: Choice<ExecutionChanges_Change_Kind>; job?: string; subject?: string; before?: string; after?: string; author?: string; time?: Date | string; }
-export interface Schedule { name: string; id: string; version: number; job: string; cron?: string; interval?: Interval; atTime?: Date; zone: string; enabled?: boolean; overlap: Schedule_Overlap; catchUp: Schedule_CatchUp; payload?: any; contentType: string; description: string; createTime?: Date; updateTime?: Date; labels: Record<string, string>; creator: string; startTime?: Date; endTime?: Date; maxRuns: number; exclusions: ExclusionWindow[]; calendars: string[]; jitter?: number; spread?: number; bufferLimit: number; catchUpWindow?: number; catchUpLimit: number; lateness?: number; pauseOnFailure: boolean; queue: string; priority: number; pause?: Pause; nextRunTime?: Date; lastRunTime?: Date; lastExecution: string; runs: number; skips: number; missed: number; buffered: number; skippedTimes: Date[]; skipNext: number; toBeComputed: boolean; warnings: string[]; liveExecutions: number; nextRunSkipped: boolean; authors: string[]; }
-export interface ScheduleInput {
-  /** The name of the schedule, which is unique within its job. A schedule that is created without a name is named `default` or, if that name is taken, `schedule-2`, `schedule-3` and so on. */ name?: string;
-  /** The job that the schedule runs. Required. */ job?: string;
-  /** A cron expression with five fields, or six with seconds first. */ cron?: string;
-  /** A fixed interval between runs. */ interval?: IntervalInput | Duration | `${number}${"mo" | "y"}`;
-  /** The time of a single run. */ atTime?: Date | string;
-  /** The IANA time zone, such as `Europe/Berlin`. The default is UTC. */ zone?: string;
-  /**  */ enabled?: boolean;
-  /** What happens at a scheduled time while an earlier execution is still live. The default is SKIP. */ overlap?: Choice<Schedule_Overlap>;
-  /** Which missed runs are started late. The default is LATEST. */ catchUp?: Choice<Schedule_CatchUp>;
-  /** The input of each execution. */ payload?: unknown;
-  /** The media type of `payload`. The default is `application/json`. */ contentType?: string;
-  /** A description of the schedule. */ description?: string;
-  /** Labels for finding the schedule in lists. */ labels?: Record<string, string>;
-  /** No run is scheduled before this time. */ startTime?: Date | string;
-  /** No run is scheduled after this time. */ endTime?: Date | string;
-  /** The maximum number of runs. 0 means no limit. Triggers, backfills and skipped runs do not count. */ maxRuns?: number;
-  /** Runs that are scheduled inside these windows are skipped. There may be at most 16 windows. */ exclusions?: ReadonlyArray<ExclusionWindowInput>;
-  /** The names of at most 8 calendars. Runs that are scheduled on their days or inside their windows are skipped. */ calendars?: ReadonlyArray<string>;
-  /** The maximum random delay of each execution, at most 24 hours. A new delay is drawn for each run. */ jitter?: Duration;
-  /** Shifts every scheduled time by the same offset, which is less than this duration (at most 24 hours). The offset is derived from the schedule's ID, so it never changes. */ spread?: Duration;
-  /** The maximum number of buffered runs with the overlap policy BUFFER_ALL. The default is 1,000. */ bufferLimit?: number;
-  /** Missed runs that are older than this are never started. The default is the cluster's setting, initially 24 hours. */ catchUpWindow?: Duration;
-  /** The maximum number of missed runs that the catch-up policy EACH starts, at most 200. The default is 100. */ catchUpLimit?: number;
-  /** How late the cluster may process a scheduled run before the run counts as missed. The default is the cluster's setting, initially 60 seconds. */ lateness?: Duration;
-  /** If true, the schedule is paused when a run ends as FAILED, TIMEOUT or EXPIRED. A failed run of a backfill stops the backfill instead. */ pauseOnFailure?: boolean;
-  /** The queue for the schedule's executions. The default is the job's queue. */ queue?: string;
-  /** The priority, from 1 (highest) to 9 (lowest). The default is the job's priority. */ priority?: number;
-  /** The IANA time zone, such as `Europe/Berlin`. The default is UTC. */ timezone?: string;
-  /** A fixed interval between runs. */ every?: IntervalInput | Duration | `${number}${"mo" | "y"}`;
-  /** The time from which the intervals are counted. The default is the schedule's start time, or else its creation time. */ anchorTime?: Date | string;
-  /** The time of a single run. */ at?: Date | string; }
-export interface Interval { every: number; unit: Interval_Unit; anchorTime?: Date; }
-export interface IntervalInput { every?: number | Duration | `${number}${"mo" | "y"}`; unit?: Choice<Interval_Unit>; anchorTime?: Date | string; }
-export interface Pause { note: string; author: string; startTime?: Date; untilTime?: Date; permanent: boolean; }
-export interface PauseInput { note?: string; author?: string; startTime?: Date | string; untilTime?: Date | string; permanent?: boolean; }
-export interface CreateScheduleRequest { schedule?: Schedule; validateOnly: boolean; }
-export interface CreateScheduleRequestInput { schedule?: ScheduleInput; validateOnly?: boolean; }
-export interface GetScheduleRequest { schedule: string; }
-export interface GetScheduleRequestInput { schedule?: string; }
-export interface ListSchedulesRequest { pageSize: number; pageToken: string; filter: string; orderBy: string; job: string; }
-export interface ListSchedulesRequestInput { pageSize?: number; pageToken?: string; filter?: string; orderBy?: string; job?: string; }
-export interface ListSchedulesResponse { schedules: Schedule[]; nextPageToken: string; counts: Count[]; note?: ListNote; }
-export interface ListSchedulesResponseInput { schedules?: ReadonlyArray<ScheduleInput>; nextPageToken?: string; counts?: ReadonlyArray<CountInput>; note?: ListNoteInput; }
-export interface UpdateScheduleRequest { schedule?: Schedule; updateMask?: FieldMask; expectedVersion: number; validateOnly: boolean; }
-export interface UpdateScheduleRequestInput { schedule?: ScheduleInput; updateMask?: FieldMaskInput; expectedVersion?: number; validateOnly?: boolean; }
-export interface DeleteScheduleRequest { schedule: string; expectedVersion: number; validateOnly: boolean; }
-export interface DeleteScheduleRequestInput { schedule?: string; expectedVersion?: number; validateOnly?: boolean; }
-export interface PauseScheduleRequest { schedule: string; note: string; untilTime?: Date; permanent: boolean; }
-export interface PauseScheduleRequestInput { schedule?: string; note?: string; untilTime?: Date | string; permanent?: boolean; }
-export interface ResumeScheduleRequest { schedule: string; }
-export interface ResumeScheduleRequestInput { schedule?: string; }
-export interface TriggerScheduleRequest { schedule: string; overlap: Schedule_Overlap; payload?: any; contentType: string; }
-export interface TriggerScheduleRequestInput { schedule?: string; overlap?: Choice<Schedule_Overlap>; payload?: unknown; contentType?: string; }
-export interface TriggerScheduleResponse { execution: string; skipped: boolean; reason: string; }
-export interface TriggerScheduleResponseInput { execution?: string; skipped?: boolean; reason?: string; }
-export interface SkipDueTimesRequest { schedule: string; count: number; dueTimes: Date[]; undo: boolean; }
-export interface SkipDueTimesRequestInput { schedule?: string; count?: number; dueTimes?: ReadonlyArray<Date | string>; undo?: boolean; }
-export interface ForecastRequest { range?: TimeRange; filter: string; pageSize: number; pageToken: string; }
-export interface ForecastRequestInput { range?: TimeRangeInput; filter?: string; pageSize?: number; pageToken?: string; }
-export interface ForecastResponse { items: ForecastResponse_Item[]; nextPageToken: string; }
-export interface ForecastResponseInput { items?: ReadonlyArray<ForecastResponse_ItemInput>; nextPageToken?: string; }
-export interface ForecastResponse_Item { schedule: string; job: string; dueTime?: Date; usualDuration?: number; note: string; skipped: boolean; zone: string; outlook: ForecastResponse_Outlook; }
-export interface ForecastResponse_ItemInput { schedule?: string; job?: string; dueTime?: Date | string; usualDuration?: Duration; note?: string; skipped?: boolean; zone?: string; outlook?: Choice<ForecastResponse_Outlook>; }
-export interface BackfillScheduleRequest { schedule: string; range?: TimeRange; overlap: Schedule_Overlap; rate?: RateLimit; validateOnly: boolean; skip: string; stopOnFailure: boolean; }
-export interface BackfillScheduleRequestInput { schedule?: string; range?: TimeRangeInput; overlap?: Choice<Schedule_Overlap>; rate?: RateLimitInput | `${number}/${string}`; validateOnly?: boolean; skip?: string; stopOnFailure?: boolean; }
-export interface PreviewScheduleRequest { schedule: string; definition?: Schedule; afterTime?: Date; count: number; }
-export interface PreviewScheduleRequestInput { schedule?: string; definition?: ScheduleInput; afterTime?: Date | string; count?: number; }
-export interface PreviewScheduleResponse { items: PreviewScheduleResponse_Item[]; words: string; ends: boolean; warnings: string[]; }
-export interface PreviewScheduleResponseInput { items?: ReadonlyArray<PreviewScheduleResponse_ItemInput>; words?: string; ends?: boolean; warnings?: ReadonlyArray<string>; }
-export interface PreviewScheduleResponse_Item { dueTime?: Date; local: string; note: string; utcOffset?: number; }
-export interface PreviewScheduleResponse_ItemInput { dueTime?: Date | string; local?: string; note?: string; utcOffset?: Duration; }
-export interface Skip { id: string; schedule: string; range?: TimeRange; count: number; reason: Skip_Reason; on: string; madeUpBy: string; recordTime?: Date; }
-export interface SkipInput { id?: string; schedule?: string; range?: TimeRangeInput; count?: number; reason?: Choice<Skip_Reason>; on?: string; madeUpBy?: string; recordTime?: Date | string; }
-export interface ListSkipsRequest { pageSize: number; pageToken: string; filter: string; orderBy: string; schedule: string; }
-export interface ListSkipsRequestInput { pageSize?: number; pageToken?: string; filter?: string; orderBy?: string; schedule?: string; }
-export interface ListSkipsResponse { skips: Skip[]; nextPageToken: string; }
-export interface ListSkipsResponseInput { skips?: ReadonlyArray<SkipInput>; nextPageToken?: string; }
-export interface Calendar { name: string; id: string; version: number; description: string; zone: string; days: string[]; windows: ExclusionWindow[]; createTime?: Date; updateTime?: Date; labels: Record<string, string>; creator: string; schedules: string[]; }
-export interface CalendarInput { name?: string; id?: string; version?: number; description?: string; zone?: string; days?: ReadonlyArray<string>; windows?: ReadonlyArray<ExclusionWindowInput>; createTime?: Date | string; updateTime?: Date | string; labels?: Record<string, string>; creator?: string; schedules?: ReadonlyArray<string>; }
-export interface CreateCalendarRequest { calendar?: Calendar; validateOnly: boolean; }
-export interface CreateCalendarRequestInput { calendar?: CalendarInput; validateOnly?: boolean; }
-export interface GetCalendarRequest { calendar: string; }
-export interface GetCalendarRequestInput { calendar?: string; }
-export interface ListCalendarsRequest { pageSize: number; pageToken: string; filter: string; orderBy: string; }
-export interface ListCalendarsRequestInput { pageSize?: number; pageToken?: string; filter?: string; orderBy?: string; }
-export interface ListCalendarsResponse { calendars: Calendar[]; nextPageToken: string; }
-export interface ListCalendarsResponseInput { calendars?: ReadonlyArray<CalendarInput>; nextPageToken?: string; }
-export interface UpdateCalendarRequest { calendar?: Calendar; updateMask?: FieldMask; expectedVersion: number; validateOnly: boolean; }
-export interface UpdateCalendarRequestInput { calendar?: CalendarInput; updateMask?: FieldMaskInput; expectedVersion?: number; validateOnly?: boolean; }
-export interface DeleteCalendarRequest { calendar: string; expectedVersion: number; validateOnly: boolean; }
-export interface DeleteCalendarRequestInput { calendar?: string; expectedVersion?: number; validateOnly?: boolean; }
 export interface HeldLease { execution: string; token: string; ended: boolean; }
 export interface HeldLeaseInput { execution?: string; token?: string; ended?: boolean; }
 export interface HandlerName { name: string; version: string; module: string; bundle: string; }
@@ -601,8 +599,6 @@ export interface WorkResponse_Beat { confirmedSequence: number; capabilities?: C
 export interface WorkResponse_BeatInput { confirmedSequence?: number; capabilities?: CapabilitiesInput; machineVersion?: number; stops?: ReadonlyArray<StopOrderInput>; }
 export interface WorkResponse_Drain { deadlineTime?: Date; note: string; }
 export interface WorkResponse_DrainInput { deadlineTime?: Date | string; note?: string; }
-export interface WorkResponse_Redirect { address: string; node: string; reason: string; }
-export interface WorkResponse_RedirectInput { address?: string; node?: string; reason?: string; }
 export interface OpenSessionRequest { hello?: Hello; }
 export interface OpenSessionRequestInput { hello?: HelloInput; }
 export interface OpenSessionResponse { welcome?: Welcome; }
@@ -940,7 +936,7 @@ export interface ForgetHostRequest { host: string; }
 export interface ForgetHostRequestInput { host?: string; }
 export interface ForgetHostResponse { warnings: string[]; }
 export interface ForgetHostResponseInput { warnings?: ReadonlyArray<string>; }
-export interface Job { name: string; id: string; version: number; module: string; handler: string; enabled?: boolean; description: string; queue: string; priority: number; config?: any; retry?: RetryPolicy; timeouts?: Timeouts; concurrency?: Concurrency; schedule: string; zone: string; createTime?: Date; updateTime?: Date; labels: Record<string, string>; creator: string; rate?: RateLimit; deduplication?: Deduplication; placement?: Placement; target?: Target; resources?: ResourceLimits; payloadSchema?: any; approval?: Approval; retention?: Retention; secrets: SecretReference[]; pools: PoolClaim[]; fairnessPointer: string; fairnessWeight: number; logs?: LogPolicy; childPolicy: Execution_ChildPolicy; indexedLabels: IndexedLabel[]; command: string; shell: string; input: string; environment: Record<string, string>; directory: string; nextRunTime?: Date; lastRunTime?: Date; lastState: Execution_State; lastExecution: string; bundle: string; counts: Count[]; usualDuration?: number; warnings: string[]; disabled?: Pause; lastSuccess?: EndedExecution; lastFailure?: EndedExecution; runtime: string; nextRunSkipped: boolean; owner: string; user: string; waitForBackground: boolean; atBoot: boolean; isolation: Isolation_Mode; writablePaths: string[]; masking?: MaskingPolicy; notify?: NotifyPolicy; steps: FlowStep[]; keepBackground: boolean; successExitCodes: number[]; health?: JobHealth; importRecord: string; warningDetails: Warning[]; usedBy: string[]; launcher: string; launcherOptions: Record<string, string>; reuse: boolean; workspace: boolean; edition?: number; stopOnError?: boolean; mayMove?: boolean; inheritValues?: boolean; strictOutputs?: boolean; repeatOnChange?: boolean; cleanupScope: Job_CleanupScope; sshHosts?: boolean; expectReboot: boolean; interruptionUsesRetry?: boolean; event: string; filter: string; coalesce: boolean; reenter: number; includeParts?: boolean; orderGroup: string; watched: boolean; exactIntegers?: boolean; awaitWork?: boolean; }
+export interface Job { name: string; id: string; version: number; module: string; handler: string; enabled?: boolean; description: string; queue: string; priority: number; config?: any; retry?: RetryPolicy; timeouts?: Timeouts; concurrency?: Concurrency; schedule: string; zone: string; createTime?: Date; updateTime?: Date; labels: Record<string, string>; creator: string; rate?: RateLimit; deduplication?: Deduplication; placement?: Placement; target?: Target; resources?: ResourceLimits; payloadSchema?: any; approval?: Approval; retention?: Retention; secrets: SecretReference[]; pools: PoolClaim[]; fairnessPointer: string; fairnessWeight: number; logs?: LogPolicy; childPolicy: Execution_ChildPolicy; indexedLabels: IndexedLabel[]; command: string; shell: string; input: string; environment: Record<string, string>; directory: string; nextRunTime?: Date; lastRunTime?: Date; lastState: Execution_State; lastExecution: string; bundle: string; counts: Count[]; usualDuration?: number; warnings: string[]; disabled?: Pause; lastSuccess?: EndedExecution; lastFailure?: EndedExecution; runtime: string; nextRunSkipped: boolean; owner: string; user: string; waitForBackground: boolean; atBoot: boolean; isolation: Isolation_Mode; writablePaths: string[]; masking?: MaskingPolicy; notify?: NotifyPolicy; steps: FlowStep[]; keepBackground: boolean; successExitCodes: number[]; health?: JobHealth; importRecord: string; warningDetails: Warning[]; usedBy: string[]; launcher: string; launcherOptions: Record<string, string>; reuse: boolean; workspace: boolean; edition?: number; stopOnError?: boolean; mayMove?: boolean; sshHosts?: boolean; expectReboot: boolean; event: string; filter: string; coalesce: boolean; reenter: number; includeParts?: boolean; orderGroup: string; watched: boolean; awaitWork?: boolean; }
 export interface JobInput {
   /** The job's name: letters, digits, dots, dashes and underscores. Required. */ name?: string;
   /** The module whose files the job runs, by name or ID.  The job uses each new version of the module, does not run while the module is disabled, and is deleted when the module is deleted. */ module?: string;
@@ -991,16 +987,11 @@ export interface JobInput {
   /** The launcher's options, such as `image=reports:3` for `podman` or `host=db1` for `ssh`. */ launcherOptions?: Record<string, string>;
   /** Keep the process of a handler function for the job's next attempts, so that they start faster.  A process serves one version of the job with one set of secrets, one attempt at a time. It ends after an attempt that fails or is stopped, and after a minute without an attempt. */ reuse?: boolean;
   /** Give each run a directory that the steps on its host share. The run then never moves.  The directory is named in `$CARILLON_WORKSPACE`. A step that runs another job sees it only if that job also has this setting. It is removed when the run completes, and is otherwise kept for 24 hours. */ workspace?: boolean;
-  /**  */ edition?: number | "none" | `${number}`;
+  /**  */ edition?: number | "2027";
   /**  */ stopOnError?: boolean;
   /**  */ mayMove?: boolean;
-  /**  */ inheritValues?: boolean;
-  /**  */ strictOutputs?: boolean;
-  /**  */ repeatOnChange?: boolean;
-  /** What a step with `when: failure` belongs to. Default: `run` in edition 2027. */ cleanupScope?: Choice<Job_CleanupScope>;
   /**  */ sshHosts?: boolean;
   /** The command reboots its host. The attempt succeeds when the host is back with a new boot ID.  The attempt fails if the command does, or if the host has not booted within the attempt's timeout, or within 30 minutes if there is none. In a flow, set the field on the step that reboots. */ expectReboot?: boolean;
-  /**  */ interruptionUsesRetry?: boolean;
   /** Run the job for each event with this name, such as `vm.created`. In a pattern, `*` matches one part, and a trailing `**` matches one or more.  Such a job is a listener. If a manifest lists the job under `listeners`, and this field is empty, the manifest's event and options apply. */ event?: string;
   /** A filter that selects the events that start the job, such as `payload.size > 10`. */ filter?: string;
   /** Keep at most one unfinished execution for each event key. When it ends, one more starts with the newest event that arrived in the meantime. */ coalesce?: boolean;
@@ -1008,7 +999,6 @@ export interface JobInput {
   /**  */ includeParts?: boolean;
   /** After an outage, start the late runs of all jobs in this group in their scheduled order.  A late run waits for each earlier run to end, but at most for the time between their scheduled times. A run that is on time waits only for one that started late. Each module has its own groups. */ orderGroup?: string;
   /** Only watch the job: something else starts it, such as cron, and reports each run.  The cluster never starts a watched job, and its schedules say when a run is expected. Settings for starting and stopping runs, such as retries and timeouts, apply once the job is no longer watched. */ watched?: boolean;
-  /**  */ exactIntegers?: boolean;
   /**  */ awaitWork?: boolean;
   /**  */ retries?: number;
   /** The maximum duration of one attempt. Default: 5m for a handler, and no limit for a command. */ timeout?: Duration;
@@ -1023,8 +1013,8 @@ export interface JobInput {
   /** The IANA time zone of the schedule, such as Europe/Berlin. Default: UTC. */ timezone?: string;
   /** The maximum number of executions with the same concurrency key that run at the same time. Default: 0, which means no limit. */ concurrencyPerKey?: number;
   /** A JSON pointer to the concurrency key in the payload, such as /host. A key that is given when the job is run takes precedence. */ concurrencyPointer?: string; }
-export interface FlowStep { name: string; job: string; needs: string[]; payload?: any; command: string; when: FlowStep_When; allowFailure: boolean; forEach: string; on: string; timeout?: number; retries?: number; parallel: number; undoes: string[]; undoesNothing: boolean; condition: string; secrets: SecretReference[]; user: string; environment: Record<string, string>; launcher: string; launcherOptions: Record<string, string>; retryDelay?: number; spread?: boolean; shareWorkspace?: boolean; repeatOnChange?: boolean; retryScope: FlowStep_RetryScope; undoesAll: boolean; inputs: Record<string, string>; expectReboot: boolean; keepBackground: boolean; }
-export interface FlowStepInput { name?: string; job?: string; needs?: ReadonlyArray<string>; payload?: unknown; command?: string; when?: Choice<FlowStep_When>; allowFailure?: boolean; forEach?: string; on?: string; timeout?: Duration; retries?: number; parallel?: number; undoes?: ReadonlyArray<string> | "all" | "none"; undoesNothing?: boolean; condition?: string; secrets?: ReadonlyArray<SecretReferenceInput | string>; user?: string; environment?: Record<string, string>; launcher?: string; launcherOptions?: Record<string, string>; retryDelay?: Duration; spread?: boolean; shareWorkspace?: boolean; repeatOnChange?: boolean; retryScope?: Choice<FlowStep_RetryScope>; undoesAll?: boolean; inputs?: Record<string, string>; expectReboot?: boolean; keepBackground?: boolean; }
+export interface FlowStep { name: string; job: string; needs: string[]; payload?: any; command: string; when: FlowStep_When; allowFailure: boolean; forEach: string; on: string; timeout?: number; retries?: number; parallel: number; undoes: string[]; undoesNothing: boolean; condition: string; secrets: SecretReference[]; user: string; environment: Record<string, string>; launcher: string; launcherOptions: Record<string, string>; retryDelay?: number; spread?: boolean; shareWorkspace?: boolean; repeatOnChange?: boolean; undoesAll: boolean; inputs: Record<string, string>; expectReboot: boolean; keepBackground: boolean; }
+export interface FlowStepInput { name?: string; job?: string; needs?: ReadonlyArray<string>; payload?: unknown; command?: string; when?: Choice<FlowStep_When>; allowFailure?: boolean; forEach?: string; on?: string; timeout?: Duration; retries?: number; parallel?: number; undoes?: ReadonlyArray<string> | "all" | "none"; undoesNothing?: boolean; condition?: string; secrets?: ReadonlyArray<SecretReferenceInput | string>; user?: string; environment?: Record<string, string>; launcher?: string; launcherOptions?: Record<string, string>; retryDelay?: Duration; spread?: boolean; shareWorkspace?: boolean; repeatOnChange?: boolean; undoesAll?: boolean; inputs?: Record<string, string>; expectReboot?: boolean; keepBackground?: boolean; }
 export interface JobRevision { version: number; createTime?: Date; author: string; cause: JobRevision_Cause; restoredVersion: number; changes: FieldChange[]; job?: Job; schedulesRecorded: boolean; schedules: Schedule[]; rollbackChanges: FieldChange[]; commit: string; }
 export interface JobRevisionInput { version?: number; createTime?: Date | string; author?: string; cause?: Choice<JobRevision_Cause>; restoredVersion?: number; changes?: ReadonlyArray<FieldChangeInput>; job?: JobInput; schedulesRecorded?: boolean; schedules?: ReadonlyArray<ScheduleInput>; rollbackChanges?: ReadonlyArray<FieldChangeInput>; commit?: string; }
 export interface ListJobVersionsRequest { job: string; pageSize: number; pageToken: string; }
@@ -1316,6 +1306,24 @@ export interface Methods {
   ListOperations: [ListOperationsRequestInput, ListOperationsResponse];
   CancelOperation: [CancelOperationRequestInput, Operation];
   WaitOperation: [WaitOperationRequestInput, Operation];
+  CreateSchedule: [CreateScheduleRequestInput, Schedule];
+  GetSchedule: [GetScheduleRequestInput, Schedule];
+  ListSchedules: [ListSchedulesRequestInput, ListSchedulesResponse];
+  UpdateSchedule: [UpdateScheduleRequestInput, Schedule];
+  DeleteSchedule: [DeleteScheduleRequestInput, Empty];
+  PauseSchedule: [PauseScheduleRequestInput, Schedule];
+  ResumeSchedule: [ResumeScheduleRequestInput, Schedule];
+  TriggerSchedule: [TriggerScheduleRequestInput, TriggerScheduleResponse];
+  SkipDueTimes: [SkipDueTimesRequestInput, Schedule];
+  Forecast: [ForecastRequestInput, ForecastResponse];
+  BackfillSchedule: [BackfillScheduleRequestInput, Operation];
+  PreviewSchedule: [PreviewScheduleRequestInput, PreviewScheduleResponse];
+  ListSkips: [ListSkipsRequestInput, ListSkipsResponse];
+  CreateCalendar: [CreateCalendarRequestInput, Calendar];
+  GetCalendar: [GetCalendarRequestInput, Calendar];
+  ListCalendars: [ListCalendarsRequestInput, ListCalendarsResponse];
+  UpdateCalendar: [UpdateCalendarRequestInput, Calendar];
+  DeleteCalendar: [DeleteCalendarRequestInput, Empty];
   Enqueue: [EnqueueRequestInput, EnqueueResponse];
   EnqueueBatch: [EnqueueBatchRequestInput, EnqueueBatchResponse];
   GetExecution: [GetExecutionRequestInput, Execution];
@@ -1337,24 +1345,6 @@ export interface Methods {
   PreviewRun: [PreviewRunRequestInput, RunPlan];
   RunCommand: [RunCommandRequestInput, Execution];
   GetExecutionChanges: [GetExecutionChangesRequestInput, ExecutionChanges];
-  CreateSchedule: [CreateScheduleRequestInput, Schedule];
-  GetSchedule: [GetScheduleRequestInput, Schedule];
-  ListSchedules: [ListSchedulesRequestInput, ListSchedulesResponse];
-  UpdateSchedule: [UpdateScheduleRequestInput, Schedule];
-  DeleteSchedule: [DeleteScheduleRequestInput, Empty];
-  PauseSchedule: [PauseScheduleRequestInput, Schedule];
-  ResumeSchedule: [ResumeScheduleRequestInput, Schedule];
-  TriggerSchedule: [TriggerScheduleRequestInput, TriggerScheduleResponse];
-  SkipDueTimes: [SkipDueTimesRequestInput, Schedule];
-  Forecast: [ForecastRequestInput, ForecastResponse];
-  BackfillSchedule: [BackfillScheduleRequestInput, Operation];
-  PreviewSchedule: [PreviewScheduleRequestInput, PreviewScheduleResponse];
-  ListSkips: [ListSkipsRequestInput, ListSkipsResponse];
-  CreateCalendar: [CreateCalendarRequestInput, Calendar];
-  GetCalendar: [GetCalendarRequestInput, Calendar];
-  ListCalendars: [ListCalendarsRequestInput, ListCalendarsResponse];
-  UpdateCalendar: [UpdateCalendarRequestInput, Calendar];
-  DeleteCalendar: [DeleteCalendarRequestInput, Empty];
   OpenSession: [OpenSessionRequestInput, OpenSessionResponse];
   KeepAlive: [KeepAliveRequestInput, KeepAliveResponse];
   LeaseExecutions: [LeaseExecutionsRequestInput, LeaseExecutionsResponse];

@@ -1,4 +1,4 @@
-/* The options `since`, `value_since`, `wording` and `output_only` of carillon.v1, as tables. */
+/* The options `since`, `until`, `value_since`, `wording` and `output_only` of carillon.v1, as tables. */
 #ifndef CARILLON_RULES_H
 #define CARILLON_RULES_H
 #include <stddef.h>
@@ -37,6 +37,8 @@ typedef struct {
   uint8_t flags;
   /* Members of one oneof have the same number here; 0 is none. */
   uint8_t oneof;
+  /* The last machine version that acts on a deleted field; 0 for other fields. */
+  uint8_t until;
 } carillon_field_rule;
 
 typedef struct {
@@ -63,8 +65,7 @@ extern const carillon_message_rule carillon_message_rules[];
 extern const uint16_t carillon_value_rules[];
 extern const char *const carillon_value_names[];
 extern const carillon_enum_rule carillon_enum_rules[];
-extern const char *const carillon_field_deprecations[];
-extern const char *const carillon_value_deprecations[];
+extern const char *const carillon_field_replacements[];
 
 static inline carillon_message_rule carillon_rule_of_message(uint16_t message) {
   return carillon_message_rules[message];
@@ -93,15 +94,10 @@ static inline const char *carillon_name_of_value(uint16_t type, uint64_t value) 
   return value < rule->count ? carillon_value_names[rule->first + value] : NULL;
 }
 
-/* Why the field is deprecated; NULL where it is not. */
-static inline const char *carillon_deprecation_of_field(uint16_t message, uint64_t number) {
+/* What to use instead of a deleted field; NULL for other fields. */
+static inline const char *carillon_replacement_of_field(uint16_t message, uint64_t number) {
   const carillon_message_rule *rule = &carillon_message_rules[message];
-  return number < rule->count ? carillon_field_deprecations[rule->first + number] : NULL;
-}
-
-static inline const char *carillon_deprecation_of_value(uint16_t type, uint64_t value) {
-  const carillon_enum_rule *rule = &carillon_enum_rules[type];
-  return value < rule->count ? carillon_value_deprecations[rule->first + value] : NULL;
+  return number < rule->count ? carillon_field_replacements[rule->first + number] : NULL;
 }
 
 #endif

@@ -7,25 +7,14 @@ public import Units
 /// A credential that authenticates a principal: either a bearer token, or a client certificate with the
 /// given `subject`.
 public struct Token: WireMessage {
-  /// Tokens have no names. Use `id` and `principal`.
-  public var name: String = ""
   /// Output only. The unique ID of the token.
   public var id: String = ""
-  /// A token changes only through RotateToken, which sets `expire_time`.
-  public var version: UInt64 = 0
   /// The name of the person or program that the token authenticates. Required. To tie the token to a
   /// user of an issuer, give `user:ISSUER/SUBJECT`.
   public var principal: String = ""
-  /// Roles belong to principals, not to tokens. Use a binding.
-  public var role: Access.Role = .unspecified
   /// Output only. When the token expires. It is absent for a certificate subject without a lifetime,
   /// because the certificate has its own expiry.
   public var expireTime: Instant?
-  /// Recording it would turn every read into a write. Use ListAuditEvents to see the changes that a
-  /// principal made.
-  public var useTime: Instant?
-  /// RevokeToken deletes the token, so a revoked token is never returned.
-  public var revoked: Bool = false
   /// The subject of a client certificate, exactly as `clusterctl cert show -o json` prints it.
   public var subject: String = ""
   /// Output only. When the previous secret expires, after a rotation.
@@ -46,22 +35,13 @@ public struct Token: WireMessage {
   public var displayName: String = ""
   /// Output only. When the token was created.
   public var createTime: Instant?
-  /// A token changes only through RotateToken, which sets `expire_time`.
-  public var updateTime: Instant?
-  /// Tokens have no labels. Select them by the name of their principal.
-  public var labels: [Label] = []
   /// Output only. The principal that created the token.
   public var creator: String = ""
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, principal: String = "", role: Access.Role = .unspecified, expireTime: Instant? = nil, useTime: Instant? = nil, revoked: Bool = false, subject: String = "", previousExpireTime: Instant? = nil, parent: String = "", fixedExpiry: Bool = false, renewable: Bool = false, renewTime: Instant? = nil, displayName: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "") {
-    self.name = name
+  public init(id: String = "", principal: String = "", expireTime: Instant? = nil, subject: String = "", previousExpireTime: Instant? = nil, parent: String = "", fixedExpiry: Bool = false, renewable: Bool = false, renewTime: Instant? = nil, displayName: String = "", createTime: Instant? = nil, creator: String = "") {
     self.id = id
-    self.version = version
     self.principal = principal
-    self.role = role
     self.expireTime = expireTime
-    self.useTime = useTime
-    self.revoked = revoked
     self.subject = subject
     self.previousExpireTime = previousExpireTime
     self.parent = parent
@@ -70,8 +50,6 @@ public struct Token: WireMessage {
     self.renewTime = renewTime
     self.displayName = displayName
     self.createTime = createTime
-    self.updateTime = updateTime
-    self.labels = labels
     self.creator = creator
   }
 
@@ -83,18 +61,15 @@ public struct CreateTokenRequest: WireMessage {
   public var token: Token?
   /// How long the token is valid, at most ten years. The default is 90 days.
   public var lifetime: TimeSpan?
-  /// Only the caller knows a new token's secret, so creating it is harmless. Undo it with RevokeToken.
-  public var validateOnly: Bool = false
   /// The SHA-256 hash of a secret with at least 128 random bits, which the caller generates and keeps.
   /// Repeating the request does not create a second token. Leave it empty if `token.subject` is set.
   public var secretHash: Bytes = []
   /// A binding to create together with the token. Either both are created, or neither.
   public var binding: Binding?
 
-  public init(token: Token? = nil, lifetime: TimeSpan? = nil, validateOnly: Bool = false, secretHash: Bytes = [], binding: Binding? = nil) {
+  public init(token: Token? = nil, lifetime: TimeSpan? = nil, secretHash: Bytes = [], binding: Binding? = nil) {
     self.token = token
     self.lifetime = lifetime
-    self.validateOnly = validateOnly
     self.secretHash = secretHash
     self.binding = binding
   }
@@ -105,7 +80,8 @@ public struct CreateTokenRequest: WireMessage {
 public struct CreateTokenResponse: WireMessage {
   /// The token.
   public var token: Token?
-  /// This field is always empty, because only the caller knows the secret.
+  /// The token's secret, in the JSON output of `clusterctl`. A node leaves it empty, because only the
+  /// caller knows the secret.
   public var secret: String = ""
   /// The binding that was created with the token, if there is one.
   public var binding: Binding?
@@ -239,12 +215,10 @@ public struct Binding: WireMessage {
   public var createTime: Instant?
   /// Output only. When the binding was last changed.
   public var updateTime: Instant?
-  /// Bindings have no labels. Select them by the name of their principal.
-  public var labels: [Label] = []
   /// Output only. The principal that created the binding.
   public var creator: String = ""
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, principal: String = "", role: Access.Role = .unspecified, modules: [String] = [], names: [String] = [], queues: [String] = [], quota: Binding.Quota? = nil, owner: String = "", team: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "") {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, principal: String = "", role: Access.Role = .unspecified, modules: [String] = [], names: [String] = [], queues: [String] = [], quota: Binding.Quota? = nil, owner: String = "", team: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, creator: String = "") {
     self.name = name
     self.id = id
     self.version = version
@@ -258,7 +232,6 @@ public struct Binding: WireMessage {
     self.team = team
     self.createTime = createTime
     self.updateTime = updateTime
-    self.labels = labels
     self.creator = creator
   }
 
@@ -268,12 +241,9 @@ public struct Binding: WireMessage {
 public struct CreateBindingRequest: WireMessage {
   /// The binding to create. It replaces the principal's binding of the same name, if there is one.
   public var binding: Binding?
-  /// A binding starts no work. Create it, test it with CheckAccess, and undo it with DeleteBinding.
-  public var validateOnly: Bool = false
 
-  public init(binding: Binding? = nil, validateOnly: Bool = false) {
+  public init(binding: Binding? = nil) {
     self.binding = binding
-    self.validateOnly = validateOnly
   }
 
   public init() {}
@@ -1250,14 +1220,9 @@ extension Token: @unsafe ProtobufCBacked {
 
   @inline(never)
   mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
-    if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
     if unsafe c.pointee.id.len > 0 { self.id = try unsafe Reading.text(c.pointee.id, "id") }
-    self.version = unsafe c.pointee.version
     if unsafe c.pointee.principal.len > 0 { self.principal = try unsafe Reading.text(c.pointee.principal, "principal") }
-    self.role = Access.Role(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.role.rawValue))
     if unsafe c.pointee.expire_time != nil { self.expireTime = try unsafe Reading.instant(c.pointee.expire_time, "expire_time") }
-    if unsafe c.pointee.use_time != nil { self.useTime = try unsafe Reading.instant(c.pointee.use_time, "use_time") }
-    self.revoked = unsafe c.pointee.revoked != 0
     if unsafe c.pointee.subject.len > 0 { self.subject = try unsafe Reading.text(c.pointee.subject, "subject") }
     if unsafe c.pointee.previous_expire_time != nil { self.previousExpireTime = try unsafe Reading.instant(c.pointee.previous_expire_time, "previous_expire_time") }
     if unsafe c.pointee.parent.len > 0 { self.parent = try unsafe Reading.text(c.pointee.parent, "parent") }
@@ -1266,34 +1231,21 @@ extension Token: @unsafe ProtobufCBacked {
     if unsafe c.pointee.renew_time != nil { self.renewTime = try unsafe Reading.instant(c.pointee.renew_time, "renew_time") }
     if unsafe c.pointee.display_name.len > 0 { self.displayName = try unsafe Reading.text(c.pointee.display_name, "display_name") }
     if unsafe c.pointee.create_time != nil { self.createTime = try unsafe Reading.instant(c.pointee.create_time, "create_time") }
-    if unsafe c.pointee.update_time != nil { self.updateTime = try unsafe Reading.instant(c.pointee.update_time, "update_time") }
-    if unsafe c.pointee.n_labels > 0 {
-      self.labels = try unsafe Reading.labels(c.pointee.n_labels, "labels") { place in unsafe (c.pointee.labels[place]?.pointee.key, c.pointee.labels[place]?.pointee.value) }
-    }
     if unsafe c.pointee.creator.len > 0 { self.creator = try unsafe Reading.text(c.pointee.creator, "creator") }
   }
 
   @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__token__init(c)
-    if !name.isEmpty {
-      unsafe c.pointee.name = Writing.bytes(name)
-    }
     if !id.isEmpty {
       unsafe c.pointee.id = Writing.bytes(id)
     }
-    unsafe c.pointee.version = version
     if !principal.isEmpty {
       unsafe c.pointee.principal = Writing.bytes(principal)
     }
-    unsafe c.pointee.role = .init(rawValue: .init(truncatingIfNeeded: role.rawValue))
     if let expireTime {
       unsafe c.pointee.expire_time = Writing.instant(expireTime)
     }
-    if let useTime {
-      unsafe c.pointee.use_time = Writing.instant(useTime)
-    }
-    unsafe c.pointee.revoked = revoked ? 1 : 0
     if !subject.isEmpty {
       unsafe c.pointee.subject = Writing.bytes(subject)
     }
@@ -1314,17 +1266,6 @@ extension Token: @unsafe ProtobufCBacked {
     if let createTime {
       unsafe c.pointee.create_time = Writing.instant(createTime)
     }
-    if let updateTime {
-      unsafe c.pointee.update_time = Writing.instant(updateTime)
-    }
-    if !labels.isEmpty {
-      unsafe c.pointee.n_labels = labels.count
-      unsafe c.pointee.labels = Writing.labels(labels, Carillon__V1__Token__LabelsEntry.self) { entry, key, value in
-        unsafe carillon__v1__token__labels_entry__init(entry)
-        unsafe entry.pointee.key = key
-        unsafe entry.pointee.value = value
-      }
-    }
     if !creator.isEmpty {
       unsafe c.pointee.creator = Writing.bytes(creator)
     }
@@ -1332,14 +1273,9 @@ extension Token: @unsafe ProtobufCBacked {
 
   public func write(to writer: inout JSONWriter) {
     writer.beginObject()
-    writer.field("name", name)
     writer.field("id", id)
-    writer.field("version", version)
     writer.field("principal", principal)
-    writer.field("role", role)
     writer.field("expireTime", expireTime)
-    writer.field("useTime", useTime)
-    writer.field("revoked", revoked)
     writer.field("subject", subject)
     writer.field("previousExpireTime", previousExpireTime)
     writer.field("parent", parent)
@@ -1348,8 +1284,6 @@ extension Token: @unsafe ProtobufCBacked {
     writer.field("renewTime", renewTime)
     writer.field("displayName", displayName)
     writer.field("createTime", createTime)
-    writer.field("updateTime", updateTime)
-    writer.field("labels", labels: labels)
     writer.field("creator", creator)
     writer.endObject()
   }
@@ -1380,7 +1314,6 @@ extension CreateTokenRequest: @unsafe ProtobufCBacked {
       self.token = try unsafe Reading.message(c.pointee.token, "token")
     }
     if unsafe c.pointee.lifetime != nil { self.lifetime = try unsafe Reading.timeout(c.pointee.lifetime, "lifetime") }
-    self.validateOnly = unsafe c.pointee.validate_only != 0
     if unsafe c.pointee.secret_hash.len > 0 { self.secretHash = unsafe Reading.bytes(c.pointee.secret_hash) }
     if unsafe c.pointee.binding != nil {
       self.binding = try unsafe Reading.message(c.pointee.binding, "binding")
@@ -1396,7 +1329,6 @@ extension CreateTokenRequest: @unsafe ProtobufCBacked {
     if let lifetime {
       unsafe c.pointee.lifetime = Writing.timeout(lifetime)
     }
-    unsafe c.pointee.validate_only = validateOnly ? 1 : 0
     if !secretHash.isEmpty {
       unsafe c.pointee.secret_hash = Writing.bytes(secretHash)
     }
@@ -1409,7 +1341,6 @@ extension CreateTokenRequest: @unsafe ProtobufCBacked {
     writer.beginObject()
     writer.field("token", token)
     writer.field("lifetime", lifetime)
-    writer.field("validateOnly", validateOnly)
     writer.field("binding", binding)
     writer.endObject()
   }
@@ -1706,9 +1637,6 @@ extension Binding: @unsafe ProtobufCBacked {
     if unsafe c.pointee.team.len > 0 { self.team = try unsafe Reading.text(c.pointee.team, "team") }
     if unsafe c.pointee.create_time != nil { self.createTime = try unsafe Reading.instant(c.pointee.create_time, "create_time") }
     if unsafe c.pointee.update_time != nil { self.updateTime = try unsafe Reading.instant(c.pointee.update_time, "update_time") }
-    if unsafe c.pointee.n_labels > 0 {
-      self.labels = try unsafe Reading.labels(c.pointee.n_labels, "labels") { place in unsafe (c.pointee.labels[place]?.pointee.key, c.pointee.labels[place]?.pointee.value) }
-    }
     if unsafe c.pointee.creator.len > 0 { self.creator = try unsafe Reading.text(c.pointee.creator, "creator") }
   }
 
@@ -1753,14 +1681,6 @@ extension Binding: @unsafe ProtobufCBacked {
     if let updateTime {
       unsafe c.pointee.update_time = Writing.instant(updateTime)
     }
-    if !labels.isEmpty {
-      unsafe c.pointee.n_labels = labels.count
-      unsafe c.pointee.labels = Writing.labels(labels, Carillon__V1__Binding__LabelsEntry.self) { entry, key, value in
-        unsafe carillon__v1__binding__labels_entry__init(entry)
-        unsafe entry.pointee.key = key
-        unsafe entry.pointee.value = value
-      }
-    }
     if !creator.isEmpty {
       unsafe c.pointee.creator = Writing.bytes(creator)
     }
@@ -1781,7 +1701,6 @@ extension Binding: @unsafe ProtobufCBacked {
     writer.field("team", team)
     writer.field("createTime", createTime)
     writer.field("updateTime", updateTime)
-    writer.field("labels", labels: labels)
     writer.field("creator", creator)
     writer.endObject()
   }
@@ -1854,7 +1773,6 @@ extension CreateBindingRequest: @unsafe ProtobufCBacked {
     if unsafe c.pointee.binding != nil {
       self.binding = try unsafe Reading.message(c.pointee.binding, "binding")
     }
-    self.validateOnly = unsafe c.pointee.validate_only != 0
   }
 
   @inline(never)
@@ -1863,13 +1781,11 @@ extension CreateBindingRequest: @unsafe ProtobufCBacked {
     if let binding {
       unsafe c.pointee.binding = Writing.message(binding)
     }
-    unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
     writer.beginObject()
     writer.field("binding", binding)
-    writer.field("validateOnly", validateOnly)
     writer.endObject()
   }
 }

@@ -17,8 +17,6 @@ public struct ClusterMember: WireMessage {
     case candidate
     /// The node receives the log but does not vote.
     case learner
-    /// A node that is not a member is not listed.
-    case outside
     /// The node is a voter that is being removed.
     case leaving
     /// The node has been announced, but has not asked to join yet.
@@ -33,7 +31,6 @@ public struct ClusterMember: WireMessage {
       case 2: self = .follower
       case 3: self = .candidate
       case 4: self = .learner
-      case 5: self = .outside
       case 6: self = .leaving
       case 7: self = .announced
       default: self = .unrecognized(rawValue)
@@ -47,7 +44,6 @@ public struct ClusterMember: WireMessage {
       case .follower: 2
       case .candidate: 3
       case .learner: 4
-      case .outside: 5
       case .leaving: 6
       case .announced: 7
       case .unrecognized(let value): value
@@ -61,14 +57,13 @@ public struct ClusterMember: WireMessage {
       case .follower: "FOLLOWER"
       case .candidate: "CANDIDATE"
       case .learner: "LEARNER"
-      case .outside: "OUTSIDE"
       case .leaving: "LEAVING"
       case .announced: "ANNOUNCED"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .leader, .follower, .candidate, .learner, .outside, .leaving, .announced]
+    public static let allCases: [Self] = [.unspecified, .leader, .follower, .candidate, .learner, .leaving, .announced]
   }
 
   /// How full a node's disk is.
@@ -228,8 +223,6 @@ public struct ClusterMember: WireMessage {
   public var voter: Bool = false
   /// The node's address, as `HOST:PORT`.
   public var address: String = ""
-  /// Use `address`, which also serves clients.
-  public var clientAddress: String = ""
   /// Whether the node is reachable.
   public var up: Bool = false
   /// When the leader last heard from the node.
@@ -262,20 +255,8 @@ public struct ClusterMember: WireMessage {
   public var promotes: Bool = false
   /// The ID of the voter that this node will replace.
   public var replaces: UInt64 = 0
-  /// Use `log_bytes` for the size of the log.
-  public var snapshotIndex: UInt64 = 0
-  /// Use Diagnose, which compares the clocks.
-  public var clockOffset: TimeSpan?
   /// The network round-trip time between the leader and the node.
   public var roundTrip: TimeSpan?
-  /// Use the node's metrics.
-  public var syncP99: TimeSpan?
-  /// Use the node's metrics.
-  public var memoryBytes: UInt64 = 0
-  /// Use the node's metrics.
-  public var connections: UInt32 = 0
-  /// Use `log_bytes` for the size of the log.
-  public var firstIndex: UInt64 = 0
   /// The node's current Raft term.
   public var term: UInt64 = 0
   /// Whether the node is shutting down.
@@ -310,13 +291,12 @@ public struct ClusterMember: WireMessage {
   /// with the log. It is absent if the node is not catching up, or if there is no estimate.
   public var remaining: TimeSpan?
 
-  public init(name: String = "", id: UInt64 = 0, role: ClusterMember.Role = .unspecified, voter: Bool = false, address: String = "", clientAddress: String = "", up: Bool = false, seenTime: Instant? = nil, applied: UInt64 = 0, committed: UInt64 = 0, persisted: UInt64 = 0, lag: UInt64 = 0, logBytes: UInt64 = 0, stateBytes: UInt64 = 0, version: String = "", workers: UInt32 = 0, workersBusy: UInt32 = 0, uptime: TimeSpan? = nil, incarnation: UInt64 = 0, snapshotPercent: UInt32 = 0, promotes: Bool = false, replaces: UInt64 = 0, snapshotIndex: UInt64 = 0, clockOffset: TimeSpan? = nil, roundTrip: TimeSpan? = nil, syncP99: TimeSpan? = nil, memoryBytes: UInt64 = 0, connections: UInt32 = 0, firstIndex: UInt64 = 0, term: UInt64 = 0, draining: Bool = false, match: UInt64 = 0, agreedIndex: UInt64 = 0, sinceTime: Instant? = nil, freeBytes: UInt64 = 0, disk: ClusterMember.DiskLevel = .unspecified, slowTurns: [Count] = [], certificateEndTime: Instant? = nil, transport: ClusterMember.Transport = .unspecified, consoleUrl: String = "", certificates: [CertificateTerm] = [], impairment: ClusterMember.Impairment = .unspecified, syncDuration: TimeSpan? = nil, remaining: TimeSpan? = nil) {
+  public init(name: String = "", id: UInt64 = 0, role: ClusterMember.Role = .unspecified, voter: Bool = false, address: String = "", up: Bool = false, seenTime: Instant? = nil, applied: UInt64 = 0, committed: UInt64 = 0, persisted: UInt64 = 0, lag: UInt64 = 0, logBytes: UInt64 = 0, stateBytes: UInt64 = 0, version: String = "", workers: UInt32 = 0, workersBusy: UInt32 = 0, uptime: TimeSpan? = nil, incarnation: UInt64 = 0, snapshotPercent: UInt32 = 0, promotes: Bool = false, replaces: UInt64 = 0, roundTrip: TimeSpan? = nil, term: UInt64 = 0, draining: Bool = false, match: UInt64 = 0, agreedIndex: UInt64 = 0, sinceTime: Instant? = nil, freeBytes: UInt64 = 0, disk: ClusterMember.DiskLevel = .unspecified, slowTurns: [Count] = [], certificateEndTime: Instant? = nil, transport: ClusterMember.Transport = .unspecified, consoleUrl: String = "", certificates: [CertificateTerm] = [], impairment: ClusterMember.Impairment = .unspecified, syncDuration: TimeSpan? = nil, remaining: TimeSpan? = nil) {
     self.name = name
     self.id = id
     self.role = role
     self.voter = voter
     self.address = address
-    self.clientAddress = clientAddress
     self.up = up
     self.seenTime = seenTime
     self.applied = applied
@@ -333,13 +313,7 @@ public struct ClusterMember: WireMessage {
     self.snapshotPercent = snapshotPercent
     self.promotes = promotes
     self.replaces = replaces
-    self.snapshotIndex = snapshotIndex
-    self.clockOffset = clockOffset
     self.roundTrip = roundTrip
-    self.syncP99 = syncP99
-    self.memoryBytes = memoryBytes
-    self.connections = connections
-    self.firstIndex = firstIndex
     self.term = term
     self.draining = draining
     self.match = match
@@ -569,8 +543,6 @@ public struct Alert: WireMessage {
 public struct ClusterStatus: WireMessage {
   /// The unique ID of the cluster.
   public var cluster: String = ""
-  /// A cluster has no name. Use its ID in `cluster`.
-  public var clusterName: String = ""
   /// The name of the leader. It is empty if no leader is known.
   public var leader: String = ""
   /// The current Raft term.
@@ -629,9 +601,9 @@ public struct ClusterStatus: WireMessage {
   /// At most ten alerts of each kind, if the request asks for alerts.
   public var alerts: [Alert] = []
   /// The number of alerts of each kind, and of jobs that are FAILING, OVERDUE, STUCK and STALE. It is
-  /// empty if the request does not ask for alerts, or if the node's release is older than 0.4.0.
+  /// empty if the request does not ask for alerts.
   public var alertCounts: [Count] = []
-  /// The entries of `warnings` with their codes, in the same order. Releases before 0.4.0 omit this field.
+  /// The entries of `warnings` with their codes, in the same order.
   public var warningDetails: [Warning] = []
   /// How long the leader has had log entries waiting without completing any of them. It is unset while the
   /// leader makes progress, and if there is no leader.
@@ -640,9 +612,8 @@ public struct ClusterStatus: WireMessage {
   /// limited to some jobs or queues.
   public var lastBackupTime: Instant?
 
-  public init(cluster: String = "", clusterName: String = "", leader: String = "", term: UInt64 = 0, leaderSinceTime: Instant? = nil, members: [ClusterMember] = [], voters: UInt32 = 0, votersUp: UInt32 = 0, tolerates: UInt32 = 0, queues: [Queue] = [], deadLetters: UInt64 = 0, lateP99: TimeSpan? = nil, freezes: [FreezeRecord] = [], held: Bool = false, node: String = "", machineVersion: UInt64 = 0, zones: String = "", time: Instant? = nil, committed: UInt64 = 0, executions: [Count] = [], warnings: [String] = [], changeInProgress: Bool = false, schedules: UInt32 = 0, jobs: UInt32 = 0, workers: UInt32 = 0, events: UInt64 = 0, idempotencyKeys: UInt64 = 0, maxIdempotencyKeys: UInt64 = 0, alerts: [Alert] = [], alertCounts: [Count] = [], warningDetails: [Warning] = [], stallDuration: TimeSpan? = nil, lastBackupTime: Instant? = nil) {
+  public init(cluster: String = "", leader: String = "", term: UInt64 = 0, leaderSinceTime: Instant? = nil, members: [ClusterMember] = [], voters: UInt32 = 0, votersUp: UInt32 = 0, tolerates: UInt32 = 0, queues: [Queue] = [], deadLetters: UInt64 = 0, lateP99: TimeSpan? = nil, freezes: [FreezeRecord] = [], held: Bool = false, node: String = "", machineVersion: UInt64 = 0, zones: String = "", time: Instant? = nil, committed: UInt64 = 0, executions: [Count] = [], warnings: [String] = [], changeInProgress: Bool = false, schedules: UInt32 = 0, jobs: UInt32 = 0, workers: UInt32 = 0, events: UInt64 = 0, idempotencyKeys: UInt64 = 0, maxIdempotencyKeys: UInt64 = 0, alerts: [Alert] = [], alertCounts: [Count] = [], warningDetails: [Warning] = [], stallDuration: TimeSpan? = nil, lastBackupTime: Instant? = nil) {
     self.cluster = cluster
-    self.clusterName = clusterName
     self.leader = leader
     self.term = term
     self.leaderSinceTime = leaderSinceTime
@@ -1196,16 +1167,13 @@ public struct ZoneData: WireMessage {
   public var release: String = ""
   /// The number of time zones.
   public var zones: UInt32 = 0
-  /// Use the time of the event `zones.updated`.
-  public var applyTime: Instant?
   /// The names of the time zones.
   public var names: [String] = []
 
-  public init(hash: String = "", release: String = "", zones: UInt32 = 0, applyTime: Instant? = nil, names: [String] = []) {
+  public init(hash: String = "", release: String = "", zones: UInt32 = 0, names: [String] = []) {
     self.hash = hash
     self.release = release
     self.zones = zones
-    self.applyTime = applyTime
     self.names = names
   }
 
@@ -1216,7 +1184,7 @@ public struct ZoneData: WireMessage {
 extension ClusterMember: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ClusterMember
   public static var typeName: String { "carillon.v1.ClusterMember" }
-  public static var rules: MessageRules { MessageRules(262) }
+  public static var rules: MessageRules { MessageRules(261) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cluster_member()
   }
@@ -1239,7 +1207,6 @@ extension ClusterMember: @unsafe ProtobufCBacked {
     self.role = ClusterMember.Role(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.role.rawValue))
     self.voter = unsafe c.pointee.voter != 0
     if unsafe c.pointee.address.len > 0 { self.address = try unsafe Reading.text(c.pointee.address, "address") }
-    if unsafe c.pointee.client_address.len > 0 { self.clientAddress = try unsafe Reading.text(c.pointee.client_address, "client_address") }
     self.up = unsafe c.pointee.up != 0
     if unsafe c.pointee.seen_time != nil { self.seenTime = try unsafe Reading.instant(c.pointee.seen_time, "seen_time") }
     self.applied = unsafe c.pointee.applied
@@ -1256,13 +1223,7 @@ extension ClusterMember: @unsafe ProtobufCBacked {
     self.snapshotPercent = unsafe c.pointee.snapshot_percent
     self.promotes = unsafe c.pointee.promotes != 0
     self.replaces = unsafe c.pointee.replaces
-    self.snapshotIndex = unsafe c.pointee.snapshot_index
-    if unsafe c.pointee.clock_offset != nil { self.clockOffset = try unsafe Reading.timeout(c.pointee.clock_offset, "clock_offset") }
     if unsafe c.pointee.round_trip != nil { self.roundTrip = try unsafe Reading.timeout(c.pointee.round_trip, "round_trip") }
-    if unsafe c.pointee.sync_p99 != nil { self.syncP99 = try unsafe Reading.timeout(c.pointee.sync_p99, "sync_p99") }
-    self.memoryBytes = unsafe c.pointee.memory_bytes
-    self.connections = unsafe c.pointee.connections
-    self.firstIndex = unsafe c.pointee.first_index
     self.term = unsafe c.pointee.term
     self.draining = unsafe c.pointee.draining != 0
     self.match = unsafe c.pointee.match
@@ -1296,9 +1257,6 @@ extension ClusterMember: @unsafe ProtobufCBacked {
     if !address.isEmpty {
       unsafe c.pointee.address = Writing.bytes(address)
     }
-    if !clientAddress.isEmpty {
-      unsafe c.pointee.client_address = Writing.bytes(clientAddress)
-    }
     unsafe c.pointee.up = up ? 1 : 0
     if let seenTime {
       unsafe c.pointee.seen_time = Writing.instant(seenTime)
@@ -1321,19 +1279,9 @@ extension ClusterMember: @unsafe ProtobufCBacked {
     unsafe c.pointee.snapshot_percent = snapshotPercent
     unsafe c.pointee.promotes = promotes ? 1 : 0
     unsafe c.pointee.replaces = replaces
-    unsafe c.pointee.snapshot_index = snapshotIndex
-    if let clockOffset {
-      unsafe c.pointee.clock_offset = Writing.timeout(clockOffset)
-    }
     if let roundTrip {
       unsafe c.pointee.round_trip = Writing.timeout(roundTrip)
     }
-    if let syncP99 {
-      unsafe c.pointee.sync_p99 = Writing.timeout(syncP99)
-    }
-    unsafe c.pointee.memory_bytes = memoryBytes
-    unsafe c.pointee.connections = connections
-    unsafe c.pointee.first_index = firstIndex
     unsafe c.pointee.term = term
     unsafe c.pointee.draining = draining ? 1 : 0
     unsafe c.pointee.match = match
@@ -1374,7 +1322,6 @@ extension ClusterMember: @unsafe ProtobufCBacked {
     writer.field("role", role)
     writer.field("voter", voter)
     writer.field("address", address)
-    writer.field("clientAddress", clientAddress)
     writer.field("up", up)
     writer.field("seenTime", seenTime)
     writer.field("applied", applied)
@@ -1391,13 +1338,7 @@ extension ClusterMember: @unsafe ProtobufCBacked {
     writer.field("snapshotPercent", snapshotPercent)
     writer.field("promotes", promotes)
     writer.field("replaces", replaces)
-    writer.field("snapshotIndex", snapshotIndex)
-    writer.field("clockOffset", clockOffset)
     writer.field("roundTrip", roundTrip)
-    writer.field("syncP99", syncP99)
-    writer.field("memoryBytes", memoryBytes)
-    writer.field("connections", connections)
-    writer.field("firstIndex", firstIndex)
     writer.field("term", term)
     writer.field("draining", draining)
     writer.field("match", match)
@@ -1420,7 +1361,7 @@ extension ClusterMember: @unsafe ProtobufCBacked {
 extension CertificateTerm: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CertificateTerm
   public static var typeName: String { "carillon.v1.CertificateTerm" }
-  public static var rules: MessageRules { MessageRules(263) }
+  public static var rules: MessageRules { MessageRules(262) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__certificate_term()
   }
@@ -1472,7 +1413,7 @@ extension CertificateTerm: @unsafe ProtobufCBacked {
 extension GetStatusRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetStatusRequest
   public static var typeName: String { "carillon.v1.GetStatusRequest" }
-  public static var rules: MessageRules { MessageRules(264) }
+  public static var rules: MessageRules { MessageRules(263) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_status_request()
   }
@@ -1515,7 +1456,7 @@ extension GetStatusRequest: @unsafe ProtobufCBacked {
 extension Alert: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Alert
   public static var typeName: String { "carillon.v1.Alert" }
-  public static var rules: MessageRules { MessageRules(265) }
+  public static var rules: MessageRules { MessageRules(264) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__alert()
   }
@@ -1579,7 +1520,7 @@ extension Alert: @unsafe ProtobufCBacked {
 extension ClusterStatus: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ClusterStatus
   public static var typeName: String { "carillon.v1.ClusterStatus" }
-  public static var rules: MessageRules { MessageRules(266) }
+  public static var rules: MessageRules { MessageRules(265) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cluster_status()
   }
@@ -1598,7 +1539,6 @@ extension ClusterStatus: @unsafe ProtobufCBacked {
   @inline(never)
   mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.cluster.len > 0 { self.cluster = try unsafe Reading.text(c.pointee.cluster, "cluster") }
-    if unsafe c.pointee.cluster_name.len > 0 { self.clusterName = try unsafe Reading.text(c.pointee.cluster_name, "cluster_name") }
     if unsafe c.pointee.leader.len > 0 { self.leader = try unsafe Reading.text(c.pointee.leader, "leader") }
     self.term = unsafe c.pointee.term
     if unsafe c.pointee.leader_since_time != nil { self.leaderSinceTime = try unsafe Reading.instant(c.pointee.leader_since_time, "leader_since_time") }
@@ -1653,9 +1593,6 @@ extension ClusterStatus: @unsafe ProtobufCBacked {
     unsafe carillon__v1__cluster_status__init(c)
     if !cluster.isEmpty {
       unsafe c.pointee.cluster = Writing.bytes(cluster)
-    }
-    if !clusterName.isEmpty {
-      unsafe c.pointee.cluster_name = Writing.bytes(clusterName)
     }
     if !leader.isEmpty {
       unsafe c.pointee.leader = Writing.bytes(leader)
@@ -1733,7 +1670,6 @@ extension ClusterStatus: @unsafe ProtobufCBacked {
   public func write(to writer: inout JSONWriter) {
     writer.beginObject()
     writer.field("cluster", cluster)
-    writer.field("clusterName", clusterName)
     writer.field("leader", leader)
     writer.field("term", term)
     writer.field("leaderSinceTime", leaderSinceTime)
@@ -1772,7 +1708,7 @@ extension ClusterStatus: @unsafe ProtobufCBacked {
 extension ListMembersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListMembersRequest
   public static var typeName: String { "carillon.v1.ListMembersRequest" }
-  public static var rules: MessageRules { MessageRules(267) }
+  public static var rules: MessageRules { MessageRules(266) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_members_request()
   }
@@ -1806,7 +1742,7 @@ extension ListMembersRequest: @unsafe ProtobufCBacked {
 extension ListMembersResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListMembersResponse
   public static var typeName: String { "carillon.v1.ListMembersResponse" }
-  public static var rules: MessageRules { MessageRules(268) }
+  public static var rules: MessageRules { MessageRules(267) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_members_response()
   }
@@ -1854,7 +1790,7 @@ extension ListMembersResponse: @unsafe ProtobufCBacked {
 extension GetEndpointsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetEndpointsRequest
   public static var typeName: String { "carillon.v1.GetEndpointsRequest" }
-  public static var rules: MessageRules { MessageRules(269) }
+  public static var rules: MessageRules { MessageRules(268) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_endpoints_request()
   }
@@ -1896,7 +1832,7 @@ extension GetEndpointsRequest: @unsafe ProtobufCBacked {
 extension Endpoints: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Endpoints
   public static var typeName: String { "carillon.v1.Endpoints" }
-  public static var rules: MessageRules { MessageRules(270) }
+  public static var rules: MessageRules { MessageRules(269) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__endpoints()
   }
@@ -1967,7 +1903,7 @@ extension Endpoints: @unsafe ProtobufCBacked {
 extension AddMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AddMemberRequest
   public static var typeName: String { "carillon.v1.AddMemberRequest" }
-  public static var rules: MessageRules { MessageRules(271) }
+  public static var rules: MessageRules { MessageRules(270) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__add_member_request()
   }
@@ -2020,7 +1956,7 @@ extension AddMemberRequest: @unsafe ProtobufCBacked {
 extension PromoteMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PromoteMemberRequest
   public static var typeName: String { "carillon.v1.PromoteMemberRequest" }
-  public static var rules: MessageRules { MessageRules(272) }
+  public static var rules: MessageRules { MessageRules(271) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__promote_member_request()
   }
@@ -2065,7 +2001,7 @@ extension PromoteMemberRequest: @unsafe ProtobufCBacked {
 extension MoveMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__MoveMemberRequest
   public static var typeName: String { "carillon.v1.MoveMemberRequest" }
-  public static var rules: MessageRules { MessageRules(273) }
+  public static var rules: MessageRules { MessageRules(272) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__move_member_request()
   }
@@ -2112,7 +2048,7 @@ extension MoveMemberRequest: @unsafe ProtobufCBacked {
 extension RemoveMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RemoveMemberRequest
   public static var typeName: String { "carillon.v1.RemoveMemberRequest" }
-  public static var rules: MessageRules { MessageRules(274) }
+  public static var rules: MessageRules { MessageRules(273) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__remove_member_request()
   }
@@ -2157,7 +2093,7 @@ extension RemoveMemberRequest: @unsafe ProtobufCBacked {
 extension ReplaceMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReplaceMemberRequest
   public static var typeName: String { "carillon.v1.ReplaceMemberRequest" }
-  public static var rules: MessageRules { MessageRules(275) }
+  public static var rules: MessageRules { MessageRules(274) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__replace_member_request()
   }
@@ -2212,7 +2148,7 @@ extension ReplaceMemberRequest: @unsafe ProtobufCBacked {
 extension ReplaceMemberResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReplaceMemberResponse
   public static var typeName: String { "carillon.v1.ReplaceMemberResponse" }
-  public static var rules: MessageRules { MessageRules(276) }
+  public static var rules: MessageRules { MessageRules(275) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__replace_member_response()
   }
@@ -2259,7 +2195,7 @@ extension ReplaceMemberResponse: @unsafe ProtobufCBacked {
 extension TransferLeadershipRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TransferLeadershipRequest
   public static var typeName: String { "carillon.v1.TransferLeadershipRequest" }
-  public static var rules: MessageRules { MessageRules(277) }
+  public static var rules: MessageRules { MessageRules(276) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__transfer_leadership_request()
   }
@@ -2298,7 +2234,7 @@ extension TransferLeadershipRequest: @unsafe ProtobufCBacked {
 extension TransferLeadershipResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TransferLeadershipResponse
   public static var typeName: String { "carillon.v1.TransferLeadershipResponse" }
-  public static var rules: MessageRules { MessageRules(278) }
+  public static var rules: MessageRules { MessageRules(277) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__transfer_leadership_response()
   }
@@ -2345,7 +2281,7 @@ extension TransferLeadershipResponse: @unsafe ProtobufCBacked {
 extension CheckConsistencyRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckConsistencyRequest
   public static var typeName: String { "carillon.v1.CheckConsistencyRequest" }
-  public static var rules: MessageRules { MessageRules(279) }
+  public static var rules: MessageRules { MessageRules(278) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_request()
   }
@@ -2382,7 +2318,7 @@ extension CheckConsistencyRequest: @unsafe ProtobufCBacked {
 extension CheckConsistencyResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckConsistencyResponse
   public static var typeName: String { "carillon.v1.CheckConsistencyResponse" }
-  public static var rules: MessageRules { MessageRules(280) }
+  public static var rules: MessageRules { MessageRules(279) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_response()
   }
@@ -2430,7 +2366,7 @@ extension CheckConsistencyResponse: @unsafe ProtobufCBacked {
 extension CheckConsistencyResponse.NodeDigest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckConsistencyResponse__NodeDigest
   public static var typeName: String { "carillon.v1.CheckConsistencyResponse.NodeDigest" }
-  public static var rules: MessageRules { MessageRules(281) }
+  public static var rules: MessageRules { MessageRules(280) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_response__node_digest()
   }
@@ -2487,7 +2423,7 @@ extension CheckConsistencyResponse.NodeDigest: @unsafe ProtobufCBacked {
 extension ConfirmTimeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConfirmTimeRequest
   public static var typeName: String { "carillon.v1.ConfirmTimeRequest" }
-  public static var rules: MessageRules { MessageRules(282) }
+  public static var rules: MessageRules { MessageRules(281) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__confirm_time_request()
   }
@@ -2524,7 +2460,7 @@ extension ConfirmTimeRequest: @unsafe ProtobufCBacked {
 extension ConfirmTimeResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConfirmTimeResponse
   public static var typeName: String { "carillon.v1.ConfirmTimeResponse" }
-  public static var rules: MessageRules { MessageRules(283) }
+  public static var rules: MessageRules { MessageRules(282) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__confirm_time_response()
   }
@@ -2568,7 +2504,7 @@ extension ConfirmTimeResponse: @unsafe ProtobufCBacked {
 extension ReleaseRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseRequest
   public static var typeName: String { "carillon.v1.ReleaseRequest" }
-  public static var rules: MessageRules { MessageRules(284) }
+  public static var rules: MessageRules { MessageRules(283) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_request()
   }
@@ -2616,7 +2552,7 @@ extension ReleaseRequest: @unsafe ProtobufCBacked {
 extension ReleaseResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseResponse
   public static var typeName: String { "carillon.v1.ReleaseResponse" }
-  public static var rules: MessageRules { MessageRules(285) }
+  public static var rules: MessageRules { MessageRules(284) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_response()
   }
@@ -2687,7 +2623,7 @@ extension ReleaseResponse: @unsafe ProtobufCBacked {
 extension ReleaseResponse.PossibleRuns: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseResponse__PossibleRuns
   public static var typeName: String { "carillon.v1.ReleaseResponse.PossibleRuns" }
-  public static var rules: MessageRules { MessageRules(286) }
+  public static var rules: MessageRules { MessageRules(285) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_response__possible_runs()
   }
@@ -2744,7 +2680,7 @@ extension ReleaseResponse.PossibleRuns: @unsafe ProtobufCBacked {
 extension UpdateZonesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesRequest
   public static var typeName: String { "carillon.v1.UpdateZonesRequest" }
-  public static var rules: MessageRules { MessageRules(287) }
+  public static var rules: MessageRules { MessageRules(286) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_request()
   }
@@ -2789,7 +2725,7 @@ extension UpdateZonesRequest: @unsafe ProtobufCBacked {
 extension UpdateZonesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesResponse
   public static var typeName: String { "carillon.v1.UpdateZonesResponse" }
-  public static var rules: MessageRules { MessageRules(288) }
+  public static var rules: MessageRules { MessageRules(287) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_response()
   }
@@ -2838,7 +2774,7 @@ extension UpdateZonesResponse: @unsafe ProtobufCBacked {
 extension UpdateZonesResponse.Move: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesResponse__Move
   public static var typeName: String { "carillon.v1.UpdateZonesResponse.Move" }
-  public static var rules: MessageRules { MessageRules(289) }
+  public static var rules: MessageRules { MessageRules(288) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_response__move()
   }
@@ -2887,7 +2823,7 @@ extension UpdateZonesResponse.Move: @unsafe ProtobufCBacked {
 extension GetZonesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetZonesRequest
   public static var typeName: String { "carillon.v1.GetZonesRequest" }
-  public static var rules: MessageRules { MessageRules(290) }
+  public static var rules: MessageRules { MessageRules(289) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_zones_request()
   }
@@ -2921,7 +2857,7 @@ extension GetZonesRequest: @unsafe ProtobufCBacked {
 extension ZoneData: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ZoneData
   public static var typeName: String { "carillon.v1.ZoneData" }
-  public static var rules: MessageRules { MessageRules(291) }
+  public static var rules: MessageRules { MessageRules(290) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__zone_data()
   }
@@ -2942,7 +2878,6 @@ extension ZoneData: @unsafe ProtobufCBacked {
     if unsafe c.pointee.hash.len > 0 { self.hash = try unsafe Reading.text(c.pointee.hash, "hash") }
     if unsafe c.pointee.release.len > 0 { self.release = try unsafe Reading.text(c.pointee.release, "release") }
     self.zones = unsafe c.pointee.zones
-    if unsafe c.pointee.apply_time != nil { self.applyTime = try unsafe Reading.instant(c.pointee.apply_time, "apply_time") }
     if unsafe c.pointee.n_names > 0 {
       self.names = try unsafe Reading.texts(c.pointee.n_names, c.pointee.names, "names")
     }
@@ -2958,9 +2893,6 @@ extension ZoneData: @unsafe ProtobufCBacked {
       unsafe c.pointee.release = Writing.bytes(release)
     }
     unsafe c.pointee.zones = zones
-    if let applyTime {
-      unsafe c.pointee.apply_time = Writing.instant(applyTime)
-    }
     if !names.isEmpty {
       unsafe c.pointee.n_names = names.count
       unsafe c.pointee.names = Writing.all(names)
@@ -2972,7 +2904,6 @@ extension ZoneData: @unsafe ProtobufCBacked {
     writer.field("hash", hash)
     writer.field("release", release)
     writer.field("zones", zones)
-    writer.field("applyTime", applyTime)
     writer.field("names", names)
     writer.endObject()
   }

@@ -39,15 +39,13 @@ public struct Event: WireMessage {
   public var executions: [String] = []
   /// The trace that the event belongs to.
   public var trace: TraceContext?
-  /// Use the event `listener.stopped`, which is published for each listener that was not started.
-  public var stoppedListeners: [String] = []
   /// Currently always empty.
   public var redacted: [String] = []
   /// The time at which a delayed event is published. Until then, `offset` is 0 and `time` is when the
   /// event was accepted.
   public var notBeforeTime: Instant?
 
-  public init(id: String = "", offset: UInt64 = 0, name: String = "", payload: Bytes = [], contentType: String = "", source: String = "", key: String = "", time: Instant? = nil, causation: String = "", correlation: String = "", system: Bool = false, replayed: Bool = false, creator: String = "", headers: [Label] = [], executions: [String] = [], trace: TraceContext? = nil, stoppedListeners: [String] = [], redacted: [String] = [], notBeforeTime: Instant? = nil) {
+  public init(id: String = "", offset: UInt64 = 0, name: String = "", payload: Bytes = [], contentType: String = "", source: String = "", key: String = "", time: Instant? = nil, causation: String = "", correlation: String = "", system: Bool = false, replayed: Bool = false, creator: String = "", headers: [Label] = [], executions: [String] = [], trace: TraceContext? = nil, redacted: [String] = [], notBeforeTime: Instant? = nil) {
     self.id = id
     self.offset = offset
     self.name = name
@@ -64,7 +62,6 @@ public struct Event: WireMessage {
     self.headers = headers
     self.executions = executions
     self.trace = trace
-    self.stoppedListeners = stoppedListeners
     self.redacted = redacted
     self.notBeforeTime = notBeforeTime
   }
@@ -638,7 +635,7 @@ public struct DeleteEventTypeRequest: WireMessage {
 extension Event: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Event
   public static var typeName: String { "carillon.v1.Event" }
-  public static var rules: MessageRules { MessageRules(292) }
+  public static var rules: MessageRules { MessageRules(291) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__event()
   }
@@ -677,9 +674,6 @@ extension Event: @unsafe ProtobufCBacked {
     }
     if unsafe c.pointee.trace != nil {
       self.trace = try unsafe Reading.message(c.pointee.trace, "trace")
-    }
-    if unsafe c.pointee.n_stopped_listeners > 0 {
-      self.stoppedListeners = try unsafe Reading.texts(c.pointee.n_stopped_listeners, c.pointee.stopped_listeners, "stopped_listeners")
     }
     if unsafe c.pointee.n_redacted > 0 {
       self.redacted = try unsafe Reading.texts(c.pointee.n_redacted, c.pointee.redacted, "redacted")
@@ -738,10 +732,6 @@ extension Event: @unsafe ProtobufCBacked {
     if let trace {
       unsafe c.pointee.trace = Writing.message(trace)
     }
-    if !stoppedListeners.isEmpty {
-      unsafe c.pointee.n_stopped_listeners = stoppedListeners.count
-      unsafe c.pointee.stopped_listeners = Writing.all(stoppedListeners)
-    }
     if !redacted.isEmpty {
       unsafe c.pointee.n_redacted = redacted.count
       unsafe c.pointee.redacted = Writing.all(redacted)
@@ -769,7 +759,6 @@ extension Event: @unsafe ProtobufCBacked {
     writer.field("headers", labels: headers)
     writer.field("executions", executions)
     writer.field("trace", trace)
-    writer.field("stoppedListeners", stoppedListeners)
     writer.field("redacted", redacted)
     writer.field("notBeforeTime", notBeforeTime)
     writer.endObject()
@@ -779,7 +768,7 @@ extension Event: @unsafe ProtobufCBacked {
 extension PublishEventsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PublishEventsRequest
   public static var typeName: String { "carillon.v1.PublishEventsRequest" }
-  public static var rules: MessageRules { MessageRules(293) }
+  public static var rules: MessageRules { MessageRules(292) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__publish_events_request()
   }
@@ -824,7 +813,7 @@ extension PublishEventsRequest: @unsafe ProtobufCBacked {
 extension PublishEventsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PublishEventsResponse
   public static var typeName: String { "carillon.v1.PublishEventsResponse" }
-  public static var rules: MessageRules { MessageRules(294) }
+  public static var rules: MessageRules { MessageRules(293) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__publish_events_response()
   }
@@ -871,7 +860,7 @@ extension PublishEventsResponse: @unsafe ProtobufCBacked {
 extension PublishEventsResponse.Item: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PublishEventsResponse__Item
   public static var typeName: String { "carillon.v1.PublishEventsResponse.Item" }
-  public static var rules: MessageRules { MessageRules(295) }
+  public static var rules: MessageRules { MessageRules(294) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__publish_events_response__item()
   }
@@ -924,7 +913,7 @@ extension PublishEventsResponse.Item: @unsafe ProtobufCBacked {
 extension GetEventRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetEventRequest
   public static var typeName: String { "carillon.v1.GetEventRequest" }
-  public static var rules: MessageRules { MessageRules(296) }
+  public static var rules: MessageRules { MessageRules(295) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_event_request()
   }
@@ -963,7 +952,7 @@ extension GetEventRequest: @unsafe ProtobufCBacked {
 extension CancelEventRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CancelEventRequest
   public static var typeName: String { "carillon.v1.CancelEventRequest" }
-  public static var rules: MessageRules { MessageRules(297) }
+  public static var rules: MessageRules { MessageRules(296) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cancel_event_request()
   }
@@ -1002,7 +991,7 @@ extension CancelEventRequest: @unsafe ProtobufCBacked {
 extension EventFilter: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EventFilter
   public static var typeName: String { "carillon.v1.EventFilter" }
-  public static var rules: MessageRules { MessageRules(298) }
+  public static var rules: MessageRules { MessageRules(297) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__event_filter()
   }
@@ -1062,7 +1051,7 @@ extension EventFilter: @unsafe ProtobufCBacked {
 extension ListEventsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListEventsRequest
   public static var typeName: String { "carillon.v1.ListEventsRequest" }
-  public static var rules: MessageRules { MessageRules(299) }
+  public static var rules: MessageRules { MessageRules(298) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_events_request()
   }
@@ -1130,7 +1119,7 @@ extension ListEventsRequest: @unsafe ProtobufCBacked {
 extension ListEventsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListEventsResponse
   public static var typeName: String { "carillon.v1.ListEventsResponse" }
-  public static var rules: MessageRules { MessageRules(300) }
+  public static var rules: MessageRules { MessageRules(299) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_events_response()
   }
@@ -1201,7 +1190,7 @@ extension ListEventsResponse: @unsafe ProtobufCBacked {
 extension SubscribeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SubscribeRequest
   public static var typeName: String { "carillon.v1.SubscribeRequest" }
-  public static var rules: MessageRules { MessageRules(301) }
+  public static var rules: MessageRules { MessageRules(300) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__subscribe_request()
   }
@@ -1271,7 +1260,7 @@ extension SubscribeRequest: @unsafe ProtobufCBacked {
 extension SubscribeResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SubscribeResponse
   public static var typeName: String { "carillon.v1.SubscribeResponse" }
-  public static var rules: MessageRules { MessageRules(302) }
+  public static var rules: MessageRules { MessageRules(301) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__subscribe_response()
   }
@@ -1335,7 +1324,7 @@ extension SubscribeResponse: @unsafe ProtobufCBacked {
 extension SubscribeResponse.Gap: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SubscribeResponse__Gap
   public static var typeName: String { "carillon.v1.SubscribeResponse.Gap" }
-  public static var rules: MessageRules { MessageRules(303) }
+  public static var rules: MessageRules { MessageRules(302) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__subscribe_response__gap()
   }
@@ -1383,7 +1372,7 @@ extension SubscribeResponse.Gap: @unsafe ProtobufCBacked {
 extension SubscribeResponse.Mark: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SubscribeResponse__Mark
   public static var typeName: String { "carillon.v1.SubscribeResponse.Mark" }
-  public static var rules: MessageRules { MessageRules(304) }
+  public static var rules: MessageRules { MessageRules(303) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__subscribe_response__mark()
   }
@@ -1423,7 +1412,7 @@ extension SubscribeResponse.Mark: @unsafe ProtobufCBacked {
 extension TraceEventRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TraceEventRequest
   public static var typeName: String { "carillon.v1.TraceEventRequest" }
-  public static var rules: MessageRules { MessageRules(305) }
+  public static var rules: MessageRules { MessageRules(304) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trace_event_request()
   }
@@ -1468,7 +1457,7 @@ extension TraceEventRequest: @unsafe ProtobufCBacked {
 extension TraceEventResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TraceEventResponse
   public static var typeName: String { "carillon.v1.TraceEventResponse" }
-  public static var rules: MessageRules { MessageRules(306) }
+  public static var rules: MessageRules { MessageRules(305) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trace_event_response()
   }
@@ -1513,7 +1502,7 @@ extension TraceEventResponse: @unsafe ProtobufCBacked {
 extension TraceEventResponse.Node: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TraceEventResponse__Node
   public static var typeName: String { "carillon.v1.TraceEventResponse.Node" }
-  public static var rules: MessageRules { MessageRules(307) }
+  public static var rules: MessageRules { MessageRules(306) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trace_event_response__node()
   }
@@ -1590,7 +1579,7 @@ extension TraceEventResponse.Node: @unsafe ProtobufCBacked {
 extension TraceEventResponse.TracedEvent: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TraceEventResponse__TracedEvent
   public static var typeName: String { "carillon.v1.TraceEventResponse.TracedEvent" }
-  public static var rules: MessageRules { MessageRules(308) }
+  public static var rules: MessageRules { MessageRules(307) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trace_event_response__traced_event()
   }
@@ -1642,7 +1631,7 @@ extension TraceEventResponse.TracedEvent: @unsafe ProtobufCBacked {
 extension TraceEventResponse.TracedExecution: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TraceEventResponse__TracedExecution
   public static var typeName: String { "carillon.v1.TraceEventResponse.TracedExecution" }
-  public static var rules: MessageRules { MessageRules(309) }
+  public static var rules: MessageRules { MessageRules(308) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trace_event_response__traced_execution()
   }
@@ -1711,7 +1700,7 @@ extension TraceEventResponse.TracedExecution: @unsafe ProtobufCBacked {
 extension ReplayEventsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReplayEventsRequest
   public static var typeName: String { "carillon.v1.ReplayEventsRequest" }
-  public static var rules: MessageRules { MessageRules(310) }
+  public static var rules: MessageRules { MessageRules(309) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__replay_events_request()
   }
@@ -1798,7 +1787,7 @@ extension ReplayEventsRequest: @unsafe ProtobufCBacked {
 extension EventType: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EventType
   public static var typeName: String { "carillon.v1.EventType" }
-  public static var rules: MessageRules { MessageRules(311) }
+  public static var rules: MessageRules { MessageRules(310) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__event_type()
   }
@@ -1949,7 +1938,7 @@ extension EventType: @unsafe ProtobufCBacked {
 extension CreateEventTypeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateEventTypeRequest
   public static var typeName: String { "carillon.v1.CreateEventTypeRequest" }
-  public static var rules: MessageRules { MessageRules(312) }
+  public static var rules: MessageRules { MessageRules(311) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_event_type_request()
   }
@@ -1993,7 +1982,7 @@ extension CreateEventTypeRequest: @unsafe ProtobufCBacked {
 extension GetEventTypeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetEventTypeRequest
   public static var typeName: String { "carillon.v1.GetEventTypeRequest" }
-  public static var rules: MessageRules { MessageRules(313) }
+  public static var rules: MessageRules { MessageRules(312) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_event_type_request()
   }
@@ -2032,7 +2021,7 @@ extension GetEventTypeRequest: @unsafe ProtobufCBacked {
 extension ListEventTypesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListEventTypesRequest
   public static var typeName: String { "carillon.v1.ListEventTypesRequest" }
-  public static var rules: MessageRules { MessageRules(314) }
+  public static var rules: MessageRules { MessageRules(313) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_event_types_request()
   }
@@ -2084,7 +2073,7 @@ extension ListEventTypesRequest: @unsafe ProtobufCBacked {
 extension ListEventTypesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListEventTypesResponse
   public static var typeName: String { "carillon.v1.ListEventTypesResponse" }
-  public static var rules: MessageRules { MessageRules(315) }
+  public static var rules: MessageRules { MessageRules(314) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_event_types_response()
   }
@@ -2131,7 +2120,7 @@ extension ListEventTypesResponse: @unsafe ProtobufCBacked {
 extension UpdateEventTypeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateEventTypeRequest
   public static var typeName: String { "carillon.v1.UpdateEventTypeRequest" }
-  public static var rules: MessageRules { MessageRules(316) }
+  public static var rules: MessageRules { MessageRules(315) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_event_type_request()
   }
@@ -2183,7 +2172,7 @@ extension UpdateEventTypeRequest: @unsafe ProtobufCBacked {
 extension DeleteEventTypeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteEventTypeRequest
   public static var typeName: String { "carillon.v1.DeleteEventTypeRequest" }
-  public static var rules: MessageRules { MessageRules(317) }
+  public static var rules: MessageRules { MessageRules(316) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_event_type_request()
   }

@@ -147,9 +147,6 @@ public struct Execution: WireMessage {
     case requeue
     /// A backfill of a schedule.
     case backfill
-    /// The execution for a replayed event has the origin EVENT, and its payload has the member
-    /// `replayed`.
-    case replay
     /// A follow-up that another execution enqueued when it completed.
     case handler
     /// The boot of a host, for a job with `at_boot`.
@@ -167,7 +164,6 @@ public struct Execution: WireMessage {
       case 5: self = .parent
       case 6: self = .requeue
       case 7: self = .backfill
-      case 8: self = .replay
       case 9: self = .handler
       case 10: self = .boot
       default: self = .unrecognized(rawValue)
@@ -184,7 +180,6 @@ public struct Execution: WireMessage {
       case .parent: 5
       case .requeue: 6
       case .backfill: 7
-      case .replay: 8
       case .handler: 9
       case .boot: 10
       case .unrecognized(let value): value
@@ -201,14 +196,13 @@ public struct Execution: WireMessage {
       case .parent: "PARENT"
       case .requeue: "REQUEUE"
       case .backfill: "BACKFILL"
-      case .replay: "REPLAY"
       case .handler: "HANDLER"
       case .boot: "BOOT"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .call, .manual, .schedule, .event, .parent, .requeue, .backfill, .replay, .handler, .boot]
+    public static let allCases: [Self] = [.unspecified, .call, .manual, .schedule, .event, .parent, .requeue, .backfill, .handler, .boot]
   }
 
   /// The unique ID of the execution, which stays the same across retries.
@@ -243,14 +237,10 @@ public struct Execution: WireMessage {
   public var cancelling: Bool = false
   /// When the execution was created.
   public var createTime: Instant?
-  /// Use `start_time`, `end_time` and the times in `attempts`.
-  public var updateTime: Instant?
   /// Labels for finding the execution in lists.
   public var labels: [Label] = []
   /// The principal that requested the execution.
   public var creator: String = ""
-  /// Executions have no versions. Use FollowExecution to receive each change.
-  public var version: UInt64 = 0
   /// When the execution was first eligible to start.
   public var dueTime: Instant?
   /// When the current or last attempt started.
@@ -338,8 +328,6 @@ public struct Execution: WireMessage {
   private var targetBox: Box<Target>?
   /// The number of levels between the execution and the top of its flow.
   public var flowDepth: UInt32 = 0
-  /// Masking leaves a marker in the text itself, so no list is needed.
-  public var redacted: [String] = []
   /// The size of the payload, in bytes.
   public var payloadBytes: UInt64 = 0
   /// The size of the result, in bytes.
@@ -411,7 +399,7 @@ public struct Execution: WireMessage {
   /// Whether somebody has discarded the execution from the dead letters, and nobody has requeued it since.
   public var dismissed: Bool = false
 
-  public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: TimeSpan? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "", cancelReason: String = "", step: String = "", host: String = "", disposition: EnqueueResponse.Disposition = .unspecified, workerHost: String = "", workerLostTime: Instant? = nil, item: Bytes = [], command: String = "", failedPart: FailedPart? = nil, run: String = "", runHost: String = "", lostHosts: [String] = [], omittedHosts: [OmittedHosts] = [], awaitingReboot: Bool = false, stopError: String = "", reportError: String = "", parameters: [Label] = [], watched: Bool = false, dismissed: Bool = false) {
+  public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, labels: [Label] = [], creator: String = "", dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: TimeSpan? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "", cancelReason: String = "", step: String = "", host: String = "", disposition: EnqueueResponse.Disposition = .unspecified, workerHost: String = "", workerLostTime: Instant? = nil, item: Bytes = [], command: String = "", failedPart: FailedPart? = nil, run: String = "", runHost: String = "", lostHosts: [String] = [], omittedHosts: [OmittedHosts] = [], awaitingReboot: Bool = false, stopError: String = "", reportError: String = "", parameters: [Label] = [], watched: Bool = false, dismissed: Bool = false) {
     self.id = id
     self.state = state
     self.job = job
@@ -428,10 +416,8 @@ public struct Execution: WireMessage {
     self.waiting = waiting
     self.cancelling = cancelling
     self.createTime = createTime
-    self.updateTime = updateTime
     self.labels = labels
     self.creator = creator
-    self.version = version
     self.dueTime = dueTime
     self.startTime = startTime
     self.endTime = endTime
@@ -465,7 +451,6 @@ public struct Execution: WireMessage {
     self.pools = pools
     self.placement = placement
     self.flowDepth = flowDepth
-    self.redacted = redacted
     self.payloadBytes = payloadBytes
     self.resultBytes = resultBytes
     self.warnings = warnings
@@ -777,19 +762,16 @@ public struct Waiting: WireMessage {
   public var behind: UInt64 = 0
   /// When the wait ends, if that is known.
   public var untilTime: Instant?
-  /// The cluster cannot estimate the wait reliably. Use `behind` and `until_time`.
-  public var estimate: TimeSpan?
   /// The kind of resource to change in order to end the wait. It is set for JOB_DISABLED, JOB_LIMIT,
   /// QUEUE_PAUSED, QUEUE_LIMIT, WINDOW, KEY_LIMIT, RATE and POOL, and for HELD if a handler set the hold.
   public var subject: Waiting.Subject = .unspecified
 
-  public init(reason: Waiting.Reason = .unspecified, detail: String = "", on: [String] = [], behind: UInt64 = 0, untilTime: Instant? = nil, estimate: TimeSpan? = nil, subject: Waiting.Subject = .unspecified) {
+  public init(reason: Waiting.Reason = .unspecified, detail: String = "", on: [String] = [], behind: UInt64 = 0, untilTime: Instant? = nil, subject: Waiting.Subject = .unspecified) {
     self.reason = reason
     self.detail = detail
     self.on = on
     self.behind = behind
     self.untilTime = untilTime
-    self.estimate = estimate
     self.subject = subject
   }
 
@@ -889,8 +871,6 @@ public struct Attempt: WireMessage {
   public var exitCode: Int32?
   /// The number of the signal that ended the process, or 0.
   public var signal: UInt32 = 0
-  /// The log of every attempt begins at offset 0.
-  public var logStart: UInt64 = 0
   /// The offset at which the attempt's log ends, in bytes.
   public var logEnd: UInt64 = 0
   /// The delay before the next attempt, if this attempt failed or timed out.
@@ -916,7 +896,7 @@ public struct Attempt: WireMessage {
   /// execution has a placement.
   public var host: String = ""
 
-  public init(number: UInt32 = 0, worker: String = "", session: String = "", token: UInt64 = 0, startTime: Instant? = nil, endTime: Instant? = nil, duration: TimeSpan? = nil, outcome: Attempt.Outcome = .unspecified, error: String = "", exitCode: Int32? = nil, signal: UInt32 = 0, logStart: UInt64 = 0, logEnd: UInt64 = 0, retryDelay: TimeSpan? = nil, handlerVersion: String = "", peakMemoryBytes: UInt64 = 0, cpuTime: TimeSpan? = nil, unenforced: [String] = [], reason: String = "", handlerDuration: TimeSpan? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, host: String = "") {
+  public init(number: UInt32 = 0, worker: String = "", session: String = "", token: UInt64 = 0, startTime: Instant? = nil, endTime: Instant? = nil, duration: TimeSpan? = nil, outcome: Attempt.Outcome = .unspecified, error: String = "", exitCode: Int32? = nil, signal: UInt32 = 0, logEnd: UInt64 = 0, retryDelay: TimeSpan? = nil, handlerVersion: String = "", peakMemoryBytes: UInt64 = 0, cpuTime: TimeSpan? = nil, unenforced: [String] = [], reason: String = "", handlerDuration: TimeSpan? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, host: String = "") {
     self.number = number
     self.worker = worker
     self.session = session
@@ -928,7 +908,6 @@ public struct Attempt: WireMessage {
     self.error = error
     self.exitCode = exitCode
     self.signal = signal
-    self.logStart = logStart
     self.logEnd = logEnd
     self.retryDelay = retryDelay
     self.handlerVersion = handlerVersion
@@ -949,9 +928,6 @@ public struct Attempt: WireMessage {
 public struct DueTime: WireMessage {
   /// The name of the schedule.
   public var schedule: String = ""
-  /// Earlier versions of a schedule are not kept. The event `schedule.fired` contains the version
-  /// number.
-  public var scheduleVersion: UInt64 = 0
   /// The scheduled time.
   public var dueTime: Instant?
   /// The scheduled time plus the jitter. It is absent if no jitter was added.
@@ -962,26 +938,16 @@ public struct DueTime: WireMessage {
   public var grantTime: Instant?
   /// The number of missed scheduled runs that this execution replaces.
   public var standsFor: UInt64 = 0
-  /// Use ListSkips, which returns the range with this execution in `made_up_by`.
-  public var range: TimeRange?
-  /// Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.
-  public var previousSuccessTime: Instant?
-  /// Every run is slightly late. Compare `fire_time` with `due_time` instead.
-  public var late: Bool = false
   /// The ID of the backfill operation that created the scheduled run, if there is one.
   public var backfill: String = ""
 
-  public init(schedule: String = "", scheduleVersion: UInt64 = 0, dueTime: Instant? = nil, jitteredTime: Instant? = nil, fireTime: Instant? = nil, grantTime: Instant? = nil, standsFor: UInt64 = 0, range: TimeRange? = nil, previousSuccessTime: Instant? = nil, late: Bool = false, backfill: String = "") {
+  public init(schedule: String = "", dueTime: Instant? = nil, jitteredTime: Instant? = nil, fireTime: Instant? = nil, grantTime: Instant? = nil, standsFor: UInt64 = 0, backfill: String = "") {
     self.schedule = schedule
-    self.scheduleVersion = scheduleVersion
     self.dueTime = dueTime
     self.jitteredTime = jitteredTime
     self.fireTime = fireTime
     self.grantTime = grantTime
     self.standsFor = standsFor
-    self.range = range
-    self.previousSuccessTime = previousSuccessTime
-    self.late = late
     self.backfill = backfill
   }
 
@@ -994,13 +960,10 @@ public struct ExecutionProgress: WireMessage {
   public var percent: UInt32 = 0
   /// A description of the current activity.
   public var message: String = ""
-  /// Use `Timeouts.progress` to stop an attempt that reports no progress.
-  public var time: Instant?
 
-  public init(percent: UInt32 = 0, message: String = "", time: Instant? = nil) {
+  public init(percent: UInt32 = 0, message: String = "") {
     self.percent = percent
     self.message = message
-    self.time = time
   }
 
   public init() {}
@@ -1420,14 +1383,11 @@ public struct CancelExecutionRequest: WireMessage {
   /// The time between SIGTERM and SIGKILL, at most one hour. It overrides the job's grace period. A
   /// later request can only shorten it.
   public var grace: TimeSpan?
-  /// Executions have no versions, and their IDs are never reused. Omit this field.
-  public var expectedVersion: UInt64 = 0
 
-  public init(execution: String = "", reason: String = "", grace: TimeSpan? = nil, expectedVersion: UInt64 = 0) {
+  public init(execution: String = "", reason: String = "", grace: TimeSpan? = nil) {
     self.execution = execution
     self.reason = reason
     self.grace = grace
-    self.expectedVersion = expectedVersion
   }
 
   public init() {}
@@ -1460,12 +1420,9 @@ public struct AbandonExecutionRequest: WireMessage {
 public struct DeleteExecutionRequest: WireMessage {
   /// The ID of the execution.
   public var execution: String = ""
-  /// Executions have no versions, and their IDs are never reused. Omit this field.
-  public var expectedVersion: UInt64 = 0
 
-  public init(execution: String = "", expectedVersion: UInt64 = 0) {
+  public init(execution: String = "") {
     self.execution = execution
-    self.expectedVersion = expectedVersion
   }
 
   public init() {}
@@ -1898,8 +1855,6 @@ public struct ListLogsResponse: WireMessage {
   public var lines: [LogLine] = []
   /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
-  /// Set `tail` in the request, so that `next_page_token` leads backwards.
-  public var previousPageToken: String = ""
   /// Whether part of the log was dropped.
   public var truncated: Bool = false
   /// The number of bytes that were dropped from the log.
@@ -1910,10 +1865,9 @@ public struct ListLogsResponse: WireMessage {
   /// first page of a request with `tail`.
   public var followPosition: String = ""
 
-  public init(lines: [LogLine] = [], nextPageToken: String = "", previousPageToken: String = "", truncated: Bool = false, droppedBytes: UInt64 = 0, open: Bool = false, followPosition: String = "") {
+  public init(lines: [LogLine] = [], nextPageToken: String = "", truncated: Bool = false, droppedBytes: UInt64 = 0, open: Bool = false, followPosition: String = "") {
     self.lines = lines
     self.nextPageToken = nextPageToken
-    self.previousPageToken = previousPageToken
     self.truncated = truncated
     self.droppedBytes = droppedBytes
     self.open = open
@@ -2539,7 +2493,7 @@ public struct RunCommandRequest: WireMessage {
   public var labels: [Label] = []
   /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
-  /// The edition whose defaults the command uses: 2027, or 0 for none.
+  /// Optional, and without effect. The only valid value is 2027.
   public var edition: UInt32 = 0
   /// If true, the command reboots its host, and succeeds when the host is back with a new boot ID.
   public var expectReboot: Bool = false
@@ -2687,7 +2641,7 @@ public struct ExecutionChanges: WireMessage {
 extension Execution: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Execution
   public static var typeName: String { "carillon.v1.Execution" }
-  public static var rules: MessageRules { MessageRules(93) }
+  public static var rules: MessageRules { MessageRules(124) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execution()
   }
@@ -2723,12 +2677,10 @@ extension Execution: @unsafe ProtobufCBacked {
     }
     self.cancelling = unsafe c.pointee.cancelling != 0
     if unsafe c.pointee.create_time != nil { self.createTime = try unsafe Reading.instant(c.pointee.create_time, "create_time") }
-    if unsafe c.pointee.update_time != nil { self.updateTime = try unsafe Reading.instant(c.pointee.update_time, "update_time") }
     if unsafe c.pointee.n_labels > 0 {
       self.labels = try unsafe Reading.labels(c.pointee.n_labels, "labels") { place in unsafe (c.pointee.labels[place]?.pointee.key, c.pointee.labels[place]?.pointee.value) }
     }
     if unsafe c.pointee.creator.len > 0 { self.creator = try unsafe Reading.text(c.pointee.creator, "creator") }
-    self.version = unsafe c.pointee.version
     if unsafe c.pointee.due_time != nil { self.dueTime = try unsafe Reading.instant(c.pointee.due_time, "due_time") }
     if unsafe c.pointee.start_time != nil { self.startTime = try unsafe Reading.instant(c.pointee.start_time, "start_time") }
     if unsafe c.pointee.end_time != nil { self.endTime = try unsafe Reading.instant(c.pointee.end_time, "end_time") }
@@ -2781,9 +2733,6 @@ extension Execution: @unsafe ProtobufCBacked {
       self.target = try unsafe Reading.message(c.pointee.target, "target")
     }
     self.flowDepth = unsafe c.pointee.flow_depth
-    if unsafe c.pointee.n_redacted > 0 {
-      self.redacted = try unsafe Reading.texts(c.pointee.n_redacted, c.pointee.redacted, "redacted")
-    }
     self.payloadBytes = unsafe c.pointee.payload_bytes
     self.resultBytes = unsafe c.pointee.result_bytes
     if unsafe c.pointee.n_warnings > 0 {
@@ -2864,9 +2813,6 @@ extension Execution: @unsafe ProtobufCBacked {
     if let createTime {
       unsafe c.pointee.create_time = Writing.instant(createTime)
     }
-    if let updateTime {
-      unsafe c.pointee.update_time = Writing.instant(updateTime)
-    }
     if !labels.isEmpty {
       unsafe c.pointee.n_labels = labels.count
       unsafe c.pointee.labels = Writing.labels(labels, Carillon__V1__Execution__LabelsEntry.self) { entry, key, value in
@@ -2878,7 +2824,6 @@ extension Execution: @unsafe ProtobufCBacked {
     if !creator.isEmpty {
       unsafe c.pointee.creator = Writing.bytes(creator)
     }
-    unsafe c.pointee.version = version
     if let dueTime {
       unsafe c.pointee.due_time = Writing.instant(dueTime)
     }
@@ -2973,10 +2918,6 @@ extension Execution: @unsafe ProtobufCBacked {
       unsafe c.pointee.target = Writing.message(target)
     }
     unsafe c.pointee.flow_depth = flowDepth
-    if !redacted.isEmpty {
-      unsafe c.pointee.n_redacted = redacted.count
-      unsafe c.pointee.redacted = Writing.all(redacted)
-    }
     unsafe c.pointee.payload_bytes = payloadBytes
     unsafe c.pointee.result_bytes = resultBytes
     if !warnings.isEmpty {
@@ -3068,10 +3009,8 @@ extension Execution: @unsafe ProtobufCBacked {
     writer.field("waiting", waiting)
     writer.field("cancelling", cancelling)
     writer.field("createTime", createTime)
-    writer.field("updateTime", updateTime)
     writer.field("labels", labels: labels)
     writer.field("creator", creator)
-    writer.field("version", version)
     writer.field("dueTime", dueTime)
     writer.field("startTime", startTime)
     writer.field("endTime", endTime)
@@ -3108,7 +3047,6 @@ extension Execution: @unsafe ProtobufCBacked {
     writer.field("placement", placement)
     writer.field("target", target)
     writer.field("flowDepth", flowDepth)
-    writer.field("redacted", redacted)
     writer.field("payloadBytes", payloadBytes)
     writer.field("resultBytes", resultBytes)
     writer.field("warnings", warnings)
@@ -3141,7 +3079,7 @@ extension Execution: @unsafe ProtobufCBacked {
 extension OmittedHosts: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__OmittedHosts
   public static var typeName: String { "carillon.v1.OmittedHosts" }
-  public static var rules: MessageRules { MessageRules(94) }
+  public static var rules: MessageRules { MessageRules(125) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__omitted_hosts()
   }
@@ -3189,7 +3127,7 @@ extension OmittedHosts: @unsafe ProtobufCBacked {
 extension FailedPart: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FailedPart
   public static var typeName: String { "carillon.v1.FailedPart" }
-  public static var rules: MessageRules { MessageRules(95) }
+  public static var rules: MessageRules { MessageRules(126) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__failed_part()
   }
@@ -3251,7 +3189,7 @@ extension FailedPart: @unsafe ProtobufCBacked {
 extension Waiting: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Waiting
   public static var typeName: String { "carillon.v1.Waiting" }
-  public static var rules: MessageRules { MessageRules(96) }
+  public static var rules: MessageRules { MessageRules(127) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__waiting()
   }
@@ -3276,7 +3214,6 @@ extension Waiting: @unsafe ProtobufCBacked {
     }
     self.behind = unsafe c.pointee.behind
     if unsafe c.pointee.until_time != nil { self.untilTime = try unsafe Reading.instant(c.pointee.until_time, "until_time") }
-    if unsafe c.pointee.estimate != nil { self.estimate = try unsafe Reading.timeout(c.pointee.estimate, "estimate") }
     self.subject = Waiting.Subject(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.subject.rawValue))
   }
 
@@ -3295,9 +3232,6 @@ extension Waiting: @unsafe ProtobufCBacked {
     if let untilTime {
       unsafe c.pointee.until_time = Writing.instant(untilTime)
     }
-    if let estimate {
-      unsafe c.pointee.estimate = Writing.timeout(estimate)
-    }
     unsafe c.pointee.subject = .init(rawValue: .init(truncatingIfNeeded: subject.rawValue))
   }
 
@@ -3308,7 +3242,6 @@ extension Waiting: @unsafe ProtobufCBacked {
     writer.field("on", on)
     writer.field("behind", behind)
     writer.field("untilTime", untilTime)
-    writer.field("estimate", estimate)
     writer.field("subject", subject)
     writer.endObject()
   }
@@ -3317,7 +3250,7 @@ extension Waiting: @unsafe ProtobufCBacked {
 extension Attempt: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Attempt
   public static var typeName: String { "carillon.v1.Attempt" }
-  public static var rules: MessageRules { MessageRules(97) }
+  public static var rules: MessageRules { MessageRules(128) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__attempt()
   }
@@ -3348,7 +3281,6 @@ extension Attempt: @unsafe ProtobufCBacked {
       self.exitCode = unsafe c.pointee.exit_code
     }
     self.signal = unsafe c.pointee.signal
-    self.logStart = unsafe c.pointee.log_start
     self.logEnd = unsafe c.pointee.log_end
     if unsafe c.pointee.retry_delay != nil { self.retryDelay = try unsafe Reading.timeout(c.pointee.retry_delay, "retry_delay") }
     if unsafe c.pointee.handler_version.len > 0 { self.handlerVersion = try unsafe Reading.text(c.pointee.handler_version, "handler_version") }
@@ -3393,7 +3325,6 @@ extension Attempt: @unsafe ProtobufCBacked {
       unsafe c.pointee.exit_code = exitCode
     }
     unsafe c.pointee.signal = signal
-    unsafe c.pointee.log_start = logStart
     unsafe c.pointee.log_end = logEnd
     if let retryDelay {
       unsafe c.pointee.retry_delay = Writing.timeout(retryDelay)
@@ -3435,7 +3366,6 @@ extension Attempt: @unsafe ProtobufCBacked {
     writer.field("error", error)
     if let exitCode { writer.present("exitCode", exitCode) }
     writer.field("signal", signal)
-    writer.field("logStart", logStart)
     writer.field("logEnd", logEnd)
     writer.field("retryDelay", retryDelay)
     writer.field("handlerVersion", handlerVersion)
@@ -3454,7 +3384,7 @@ extension Attempt: @unsafe ProtobufCBacked {
 extension DueTime: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DueTime
   public static var typeName: String { "carillon.v1.DueTime" }
-  public static var rules: MessageRules { MessageRules(98) }
+  public static var rules: MessageRules { MessageRules(129) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__due_time()
   }
@@ -3473,17 +3403,11 @@ extension DueTime: @unsafe ProtobufCBacked {
   @inline(never)
   mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.schedule.len > 0 { self.schedule = try unsafe Reading.text(c.pointee.schedule, "schedule") }
-    self.scheduleVersion = unsafe c.pointee.schedule_version
     if unsafe c.pointee.due_time != nil { self.dueTime = try unsafe Reading.instant(c.pointee.due_time, "due_time") }
     if unsafe c.pointee.jittered_time != nil { self.jitteredTime = try unsafe Reading.instant(c.pointee.jittered_time, "jittered_time") }
     if unsafe c.pointee.fire_time != nil { self.fireTime = try unsafe Reading.instant(c.pointee.fire_time, "fire_time") }
     if unsafe c.pointee.grant_time != nil { self.grantTime = try unsafe Reading.instant(c.pointee.grant_time, "grant_time") }
     self.standsFor = unsafe c.pointee.stands_for
-    if unsafe c.pointee.range != nil {
-      self.range = try unsafe Reading.message(c.pointee.range, "range")
-    }
-    if unsafe c.pointee.previous_success_time != nil { self.previousSuccessTime = try unsafe Reading.instant(c.pointee.previous_success_time, "previous_success_time") }
-    self.late = unsafe c.pointee.late != 0
     if unsafe c.pointee.backfill.len > 0 { self.backfill = try unsafe Reading.text(c.pointee.backfill, "backfill") }
   }
 
@@ -3493,7 +3417,6 @@ extension DueTime: @unsafe ProtobufCBacked {
     if !schedule.isEmpty {
       unsafe c.pointee.schedule = Writing.bytes(schedule)
     }
-    unsafe c.pointee.schedule_version = scheduleVersion
     if let dueTime {
       unsafe c.pointee.due_time = Writing.instant(dueTime)
     }
@@ -3507,13 +3430,6 @@ extension DueTime: @unsafe ProtobufCBacked {
       unsafe c.pointee.grant_time = Writing.instant(grantTime)
     }
     unsafe c.pointee.stands_for = standsFor
-    if let range {
-      unsafe c.pointee.range = Writing.message(range)
-    }
-    if let previousSuccessTime {
-      unsafe c.pointee.previous_success_time = Writing.instant(previousSuccessTime)
-    }
-    unsafe c.pointee.late = late ? 1 : 0
     if !backfill.isEmpty {
       unsafe c.pointee.backfill = Writing.bytes(backfill)
     }
@@ -3522,15 +3438,11 @@ extension DueTime: @unsafe ProtobufCBacked {
   public func write(to writer: inout JSONWriter) {
     writer.beginObject()
     writer.field("schedule", schedule)
-    writer.field("scheduleVersion", scheduleVersion)
     writer.field("dueTime", dueTime)
     writer.field("jitteredTime", jitteredTime)
     writer.field("fireTime", fireTime)
     writer.field("grantTime", grantTime)
     writer.field("standsFor", standsFor)
-    writer.field("range", range)
-    writer.field("previousSuccessTime", previousSuccessTime)
-    writer.field("late", late)
     writer.field("backfill", backfill)
     writer.endObject()
   }
@@ -3539,7 +3451,7 @@ extension DueTime: @unsafe ProtobufCBacked {
 extension ExecutionProgress: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExecutionProgress
   public static var typeName: String { "carillon.v1.ExecutionProgress" }
-  public static var rules: MessageRules { MessageRules(99) }
+  public static var rules: MessageRules { MessageRules(130) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execution_progress()
   }
@@ -3559,7 +3471,6 @@ extension ExecutionProgress: @unsafe ProtobufCBacked {
   mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     self.percent = unsafe c.pointee.percent
     if unsafe c.pointee.message.len > 0 { self.message = try unsafe Reading.text(c.pointee.message, "message") }
-    if unsafe c.pointee.time != nil { self.time = try unsafe Reading.instant(c.pointee.time, "time") }
   }
 
   @inline(never)
@@ -3569,16 +3480,12 @@ extension ExecutionProgress: @unsafe ProtobufCBacked {
     if !message.isEmpty {
       unsafe c.pointee.message = Writing.bytes(message)
     }
-    if let time {
-      unsafe c.pointee.time = Writing.instant(time)
-    }
   }
 
   public func write(to writer: inout JSONWriter) {
     writer.beginObject()
     writer.field("percent", percent)
     writer.field("message", message)
-    writer.field("time", time)
     writer.endObject()
   }
 }
@@ -3586,7 +3493,7 @@ extension ExecutionProgress: @unsafe ProtobufCBacked {
 extension ApprovalState: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApprovalState
   public static var typeName: String { "carillon.v1.ApprovalState" }
-  public static var rules: MessageRules { MessageRules(100) }
+  public static var rules: MessageRules { MessageRules(131) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__approval_state()
   }
@@ -3679,7 +3586,7 @@ extension ApprovalState: @unsafe ProtobufCBacked {
 extension EnqueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnqueueRequest
   public static var typeName: String { "carillon.v1.EnqueueRequest" }
-  public static var rules: MessageRules { MessageRules(101) }
+  public static var rules: MessageRules { MessageRules(132) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_request()
@@ -3862,7 +3769,7 @@ extension EnqueueRequest: @unsafe ProtobufCBacked {
 extension EnqueueResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnqueueResponse
   public static var typeName: String { "carillon.v1.EnqueueResponse" }
-  public static var rules: MessageRules { MessageRules(102) }
+  public static var rules: MessageRules { MessageRules(133) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_response()
@@ -3924,7 +3831,7 @@ extension EnqueueResponse: @unsafe ProtobufCBacked {
 extension EnqueueBatchRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnqueueBatchRequest
   public static var typeName: String { "carillon.v1.EnqueueBatchRequest" }
-  public static var rules: MessageRules { MessageRules(103) }
+  public static var rules: MessageRules { MessageRules(134) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_batch_request()
@@ -3967,7 +3874,7 @@ extension EnqueueBatchRequest: @unsafe ProtobufCBacked {
 extension EnqueueBatchResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnqueueBatchResponse
   public static var typeName: String { "carillon.v1.EnqueueBatchResponse" }
-  public static var rules: MessageRules { MessageRules(104) }
+  public static var rules: MessageRules { MessageRules(135) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_batch_response()
@@ -4010,7 +3917,7 @@ extension EnqueueBatchResponse: @unsafe ProtobufCBacked {
 extension GetExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetExecutionRequest
   public static var typeName: String { "carillon.v1.GetExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(105) }
+  public static var rules: MessageRules { MessageRules(136) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_execution_request()
   }
@@ -4055,7 +3962,7 @@ extension GetExecutionRequest: @unsafe ProtobufCBacked {
 extension ListExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListExecutionsRequest
   public static var typeName: String { "carillon.v1.ListExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(106) }
+  public static var rules: MessageRules { MessageRules(137) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_executions_request()
   }
@@ -4134,7 +4041,7 @@ extension ListExecutionsRequest: @unsafe ProtobufCBacked {
 extension ListExecutionsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListExecutionsResponse
   public static var typeName: String { "carillon.v1.ListExecutionsResponse" }
-  public static var rules: MessageRules { MessageRules(107) }
+  public static var rules: MessageRules { MessageRules(138) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_executions_response()
   }
@@ -4196,7 +4103,7 @@ extension ListExecutionsResponse: @unsafe ProtobufCBacked {
 extension AwaitExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AwaitExecutionRequest
   public static var typeName: String { "carillon.v1.AwaitExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(108) }
+  public static var rules: MessageRules { MessageRules(139) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__await_execution_request()
   }
@@ -4235,7 +4142,7 @@ extension AwaitExecutionRequest: @unsafe ProtobufCBacked {
 extension CancelExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CancelExecutionRequest
   public static var typeName: String { "carillon.v1.CancelExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(109) }
+  public static var rules: MessageRules { MessageRules(140) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cancel_execution_request()
   }
@@ -4256,7 +4163,6 @@ extension CancelExecutionRequest: @unsafe ProtobufCBacked {
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
     if unsafe c.pointee.reason.len > 0 { self.reason = try unsafe Reading.text(c.pointee.reason, "reason") }
     if unsafe c.pointee.grace != nil { self.grace = try unsafe Reading.timeout(c.pointee.grace, "grace") }
-    self.expectedVersion = unsafe c.pointee.expected_version
   }
 
   @inline(never)
@@ -4271,7 +4177,6 @@ extension CancelExecutionRequest: @unsafe ProtobufCBacked {
     if let grace {
       unsafe c.pointee.grace = Writing.timeout(grace)
     }
-    unsafe c.pointee.expected_version = expectedVersion
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -4279,7 +4184,6 @@ extension CancelExecutionRequest: @unsafe ProtobufCBacked {
     writer.field("execution", execution)
     writer.field("reason", reason)
     writer.field("grace", grace)
-    writer.field("expectedVersion", expectedVersion)
     writer.endObject()
   }
 }
@@ -4287,7 +4191,7 @@ extension CancelExecutionRequest: @unsafe ProtobufCBacked {
 extension AbandonExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AbandonExecutionRequest
   public static var typeName: String { "carillon.v1.AbandonExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(110) }
+  public static var rules: MessageRules { MessageRules(141) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__abandon_execution_request()
   }
@@ -4340,7 +4244,7 @@ extension AbandonExecutionRequest: @unsafe ProtobufCBacked {
 extension DeleteExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteExecutionRequest
   public static var typeName: String { "carillon.v1.DeleteExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(111) }
+  public static var rules: MessageRules { MessageRules(142) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_execution_request()
   }
@@ -4359,7 +4263,6 @@ extension DeleteExecutionRequest: @unsafe ProtobufCBacked {
   @inline(never)
   mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
-    self.expectedVersion = unsafe c.pointee.expected_version
   }
 
   @inline(never)
@@ -4368,13 +4271,11 @@ extension DeleteExecutionRequest: @unsafe ProtobufCBacked {
     if !execution.isEmpty {
       unsafe c.pointee.execution = Writing.bytes(execution)
     }
-    unsafe c.pointee.expected_version = expectedVersion
   }
 
   public func write(to writer: inout JSONWriter) {
     writer.beginObject()
     writer.field("execution", execution)
-    writer.field("expectedVersion", expectedVersion)
     writer.endObject()
   }
 }
@@ -4382,7 +4283,7 @@ extension DeleteExecutionRequest: @unsafe ProtobufCBacked {
 extension RequeueExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeueExecutionsRequest
   public static var typeName: String { "carillon.v1.RequeueExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(112) }
+  public static var rules: MessageRules { MessageRules(143) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_request()
   }
@@ -4468,7 +4369,7 @@ extension RequeueExecutionsRequest: @unsafe ProtobufCBacked {
 extension RequeuePlan: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeuePlan
   public static var typeName: String { "carillon.v1.RequeuePlan" }
-  public static var rules: MessageRules { MessageRules(113) }
+  public static var rules: MessageRules { MessageRules(144) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_plan()
   }
@@ -4526,7 +4427,7 @@ extension RequeuePlan: @unsafe ProtobufCBacked {
 extension RequeuePlan.Part: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeuePlan__Part
   public static var typeName: String { "carillon.v1.RequeuePlan.Part" }
-  public static var rules: MessageRules { MessageRules(114) }
+  public static var rules: MessageRules { MessageRules(145) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_plan__part()
   }
@@ -4587,7 +4488,7 @@ extension RequeuePlan.Part: @unsafe ProtobufCBacked {
 extension RequeueExecutionsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeueExecutionsResponse
   public static var typeName: String { "carillon.v1.RequeueExecutionsResponse" }
-  public static var rules: MessageRules { MessageRules(115) }
+  public static var rules: MessageRules { MessageRules(146) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_response()
   }
@@ -4647,7 +4548,7 @@ extension RequeueExecutionsResponse: @unsafe ProtobufCBacked {
 extension RequeueExecutionsResponse.Item: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeueExecutionsResponse__Item
   public static var typeName: String { "carillon.v1.RequeueExecutionsResponse.Item" }
-  public static var rules: MessageRules { MessageRules(116) }
+  public static var rules: MessageRules { MessageRules(147) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_response__item()
   }
@@ -4716,7 +4617,7 @@ extension RequeueExecutionsResponse.Item: @unsafe ProtobufCBacked {
 extension DiscardExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiscardExecutionsRequest
   public static var typeName: String { "carillon.v1.DiscardExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(117) }
+  public static var rules: MessageRules { MessageRules(148) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_executions_request()
   }
@@ -4760,7 +4661,7 @@ extension DiscardExecutionsRequest: @unsafe ProtobufCBacked {
 extension CancelExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CancelExecutionsRequest
   public static var typeName: String { "carillon.v1.CancelExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(118) }
+  public static var rules: MessageRules { MessageRules(149) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cancel_executions_request()
   }
@@ -4814,7 +4715,7 @@ extension CancelExecutionsRequest: @unsafe ProtobufCBacked {
 extension LogLine: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LogLine
   public static var typeName: String { "carillon.v1.LogLine" }
-  public static var rules: MessageRules { MessageRules(119) }
+  public static var rules: MessageRules { MessageRules(150) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_line()
   }
@@ -4880,7 +4781,7 @@ extension LogLine: @unsafe ProtobufCBacked {
 extension ListLogsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListLogsRequest
   public static var typeName: String { "carillon.v1.ListLogsRequest" }
-  public static var rules: MessageRules { MessageRules(120) }
+  public static var rules: MessageRules { MessageRules(151) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_logs_request()
   }
@@ -4939,7 +4840,7 @@ extension ListLogsRequest: @unsafe ProtobufCBacked {
 extension ListLogsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListLogsResponse
   public static var typeName: String { "carillon.v1.ListLogsResponse" }
-  public static var rules: MessageRules { MessageRules(121) }
+  public static var rules: MessageRules { MessageRules(152) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_logs_response()
   }
@@ -4961,7 +4862,6 @@ extension ListLogsResponse: @unsafe ProtobufCBacked {
       self.lines = try unsafe Reading.messages(c.pointee.n_lines, c.pointee.lines, "lines")
     }
     if unsafe c.pointee.next_page_token.len > 0 { self.nextPageToken = try unsafe Reading.text(c.pointee.next_page_token, "next_page_token") }
-    if unsafe c.pointee.previous_page_token.len > 0 { self.previousPageToken = try unsafe Reading.text(c.pointee.previous_page_token, "previous_page_token") }
     self.truncated = unsafe c.pointee.truncated != 0
     self.droppedBytes = unsafe c.pointee.dropped_bytes
     self.open = unsafe c.pointee.open != 0
@@ -4978,9 +4878,6 @@ extension ListLogsResponse: @unsafe ProtobufCBacked {
     if !nextPageToken.isEmpty {
       unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
     }
-    if !previousPageToken.isEmpty {
-      unsafe c.pointee.previous_page_token = Writing.bytes(previousPageToken)
-    }
     unsafe c.pointee.truncated = truncated ? 1 : 0
     unsafe c.pointee.dropped_bytes = droppedBytes
     unsafe c.pointee.open = open ? 1 : 0
@@ -4993,7 +4890,6 @@ extension ListLogsResponse: @unsafe ProtobufCBacked {
     writer.beginObject()
     writer.field("lines", lines)
     writer.field("nextPageToken", nextPageToken)
-    writer.field("previousPageToken", previousPageToken)
     writer.field("truncated", truncated)
     writer.field("droppedBytes", droppedBytes)
     writer.field("open", open)
@@ -5005,7 +4901,7 @@ extension ListLogsResponse: @unsafe ProtobufCBacked {
 extension SearchLogsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SearchLogsRequest
   public static var typeName: String { "carillon.v1.SearchLogsRequest" }
-  public static var rules: MessageRules { MessageRules(122) }
+  public static var rules: MessageRules { MessageRules(153) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__search_logs_request()
   }
@@ -5065,7 +4961,7 @@ extension SearchLogsRequest: @unsafe ProtobufCBacked {
 extension SearchLogsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SearchLogsResponse
   public static var typeName: String { "carillon.v1.SearchLogsResponse" }
-  public static var rules: MessageRules { MessageRules(123) }
+  public static var rules: MessageRules { MessageRules(154) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__search_logs_response()
   }
@@ -5139,7 +5035,7 @@ extension SearchLogsResponse: @unsafe ProtobufCBacked {
 extension SearchLogsResponse.Match: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SearchLogsResponse__Match
   public static var typeName: String { "carillon.v1.SearchLogsResponse.Match" }
-  public static var rules: MessageRules { MessageRules(124) }
+  public static var rules: MessageRules { MessageRules(155) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__search_logs_response__match()
   }
@@ -5185,7 +5081,7 @@ extension SearchLogsResponse.Match: @unsafe ProtobufCBacked {
 extension FollowExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FollowExecutionRequest
   public static var typeName: String { "carillon.v1.FollowExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(125) }
+  public static var rules: MessageRules { MessageRules(156) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__follow_execution_request()
   }
@@ -5238,7 +5134,7 @@ extension FollowExecutionRequest: @unsafe ProtobufCBacked {
 extension FollowExecutionResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FollowExecutionResponse
   public static var typeName: String { "carillon.v1.FollowExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(126) }
+  public static var rules: MessageRules { MessageRules(157) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__follow_execution_response()
   }
@@ -5320,7 +5216,7 @@ extension FollowExecutionResponse: @unsafe ProtobufCBacked {
 extension ListOutcomesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOutcomesRequest
   public static var typeName: String { "carillon.v1.ListOutcomesRequest" }
-  public static var rules: MessageRules { MessageRules(127) }
+  public static var rules: MessageRules { MessageRules(158) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_request()
   }
@@ -5364,7 +5260,7 @@ extension ListOutcomesRequest: @unsafe ProtobufCBacked {
 extension ListOutcomesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOutcomesResponse
   public static var typeName: String { "carillon.v1.ListOutcomesResponse" }
-  public static var rules: MessageRules { MessageRules(128) }
+  public static var rules: MessageRules { MessageRules(159) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_response()
   }
@@ -5406,7 +5302,7 @@ extension ListOutcomesResponse: @unsafe ProtobufCBacked {
 extension ListOutcomesResponse.Minute: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOutcomesResponse__Minute
   public static var typeName: String { "carillon.v1.ListOutcomesResponse.Minute" }
-  public static var rules: MessageRules { MessageRules(129) }
+  public static var rules: MessageRules { MessageRules(160) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_response__minute()
   }
@@ -5460,7 +5356,7 @@ extension ListOutcomesResponse.Minute: @unsafe ProtobufCBacked {
 extension GetFlowRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetFlowRequest
   public static var typeName: String { "carillon.v1.GetFlowRequest" }
-  public static var rules: MessageRules { MessageRules(130) }
+  public static var rules: MessageRules { MessageRules(161) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_flow_request()
   }
@@ -5510,7 +5406,7 @@ extension GetFlowRequest: @unsafe ProtobufCBacked {
 extension FlowNode: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FlowNode
   public static var typeName: String { "carillon.v1.FlowNode" }
-  public static var rules: MessageRules { MessageRules(131) }
+  public static var rules: MessageRules { MessageRules(162) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__flow_node()
   }
@@ -5632,7 +5528,7 @@ extension FlowNode: @unsafe ProtobufCBacked {
 extension GetFlowResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetFlowResponse
   public static var typeName: String { "carillon.v1.GetFlowResponse" }
-  public static var rules: MessageRules { MessageRules(132) }
+  public static var rules: MessageRules { MessageRules(163) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_flow_response()
   }
@@ -5679,7 +5575,7 @@ extension GetFlowResponse: @unsafe ProtobufCBacked {
 extension ApproveExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApproveExecutionRequest
   public static var typeName: String { "carillon.v1.ApproveExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(133) }
+  public static var rules: MessageRules { MessageRules(164) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__approve_execution_request()
   }
@@ -5731,7 +5627,7 @@ extension ApproveExecutionRequest: @unsafe ProtobufCBacked {
 extension RefuseExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RefuseExecutionRequest
   public static var typeName: String { "carillon.v1.RefuseExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(134) }
+  public static var rules: MessageRules { MessageRules(165) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__refuse_execution_request()
   }
@@ -5775,7 +5671,7 @@ extension RefuseExecutionRequest: @unsafe ProtobufCBacked {
 extension GetRunPlanRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetRunPlanRequest
   public static var typeName: String { "carillon.v1.GetRunPlanRequest" }
-  public static var rules: MessageRules { MessageRules(135) }
+  public static var rules: MessageRules { MessageRules(166) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_run_plan_request()
   }
@@ -5814,7 +5710,7 @@ extension GetRunPlanRequest: @unsafe ProtobufCBacked {
 extension PreviewRunRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PreviewRunRequest
   public static var typeName: String { "carillon.v1.PreviewRunRequest" }
-  public static var rules: MessageRules { MessageRules(136) }
+  public static var rules: MessageRules { MessageRules(167) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__preview_run_request()
@@ -5873,7 +5769,7 @@ extension PreviewRunRequest: @unsafe ProtobufCBacked {
 extension RunPlan: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RunPlan
   public static var typeName: String { "carillon.v1.RunPlan" }
-  public static var rules: MessageRules { MessageRules(137) }
+  public static var rules: MessageRules { MessageRules(168) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__run_plan()
   }
@@ -5958,7 +5854,7 @@ extension RunPlan: @unsafe ProtobufCBacked {
 extension RunPlan.Host: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RunPlan__Host
   public static var typeName: String { "carillon.v1.RunPlan.Host" }
-  public static var rules: MessageRules { MessageRules(138) }
+  public static var rules: MessageRules { MessageRules(169) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__run_plan__host()
   }
@@ -6006,7 +5902,7 @@ extension RunPlan.Host: @unsafe ProtobufCBacked {
 extension RunPlan.Part: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RunPlan__Part
   public static var typeName: String { "carillon.v1.RunPlan.Part" }
-  public static var rules: MessageRules { MessageRules(139) }
+  public static var rules: MessageRules { MessageRules(170) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__run_plan__part()
   }
@@ -6145,7 +6041,7 @@ extension RunPlan.Part: @unsafe ProtobufCBacked {
 extension RunPlan.Value: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RunPlan__Value
   public static var typeName: String { "carillon.v1.RunPlan.Value" }
-  public static var rules: MessageRules { MessageRules(140) }
+  public static var rules: MessageRules { MessageRules(171) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__run_plan__value()
   }
@@ -6192,7 +6088,7 @@ extension RunPlan.Value: @unsafe ProtobufCBacked {
 extension RunCommandRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RunCommandRequest
   public static var typeName: String { "carillon.v1.RunCommandRequest" }
-  public static var rules: MessageRules { MessageRules(141) }
+  public static var rules: MessageRules { MessageRules(172) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__run_command_request()
   }
@@ -6301,7 +6197,7 @@ extension RunCommandRequest: @unsafe ProtobufCBacked {
 extension GetExecutionChangesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetExecutionChangesRequest
   public static var typeName: String { "carillon.v1.GetExecutionChangesRequest" }
-  public static var rules: MessageRules { MessageRules(142) }
+  public static var rules: MessageRules { MessageRules(173) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_execution_changes_request()
   }
@@ -6340,7 +6236,7 @@ extension GetExecutionChangesRequest: @unsafe ProtobufCBacked {
 extension ExecutionChanges: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExecutionChanges
   public static var typeName: String { "carillon.v1.ExecutionChanges" }
-  public static var rules: MessageRules { MessageRules(143) }
+  public static var rules: MessageRules { MessageRules(174) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execution_changes()
   }
@@ -6400,7 +6296,7 @@ extension ExecutionChanges: @unsafe ProtobufCBacked {
 extension ExecutionChanges.Change: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExecutionChanges__Change
   public static var typeName: String { "carillon.v1.ExecutionChanges.Change" }
-  public static var rules: MessageRules { MessageRules(144) }
+  public static var rules: MessageRules { MessageRules(175) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execution_changes__change()
   }

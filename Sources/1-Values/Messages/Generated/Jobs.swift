@@ -243,7 +243,7 @@ public struct Job: WireMessage {
   public var inheritValues: Bool?
   public var strictOutputs: Bool?
   public var repeatOnChange: Bool?
-  /// What a step with `when: failure` belongs to. Default: `run` in edition 2027.
+  /// Set `undoes: none` on a step that only reports a failure.
   public var cleanupScope: Job.CleanupScope = .unspecified
   public var sshHosts: Bool?
   /// The command reboots its host. The attempt succeeds when the host is back with a new boot ID.
@@ -315,8 +315,7 @@ public struct Job: WireMessage {
     set { healthBox = newValue.map { Box($0) } }
   }
   private var healthBox: Box<JobHealth>?
-  /// Output only. The entries of `warnings` with their codes, in the same order. Releases before 0.4.0
-  /// omit this field.
+  /// Output only. The entries of `warnings` with their codes, in the same order.
   public var warningDetails: [Warning] = []
   /// Output only. The names of up to 100 jobs that have a step that runs this job. Only GetJob sets this
   /// field.
@@ -533,8 +532,8 @@ public struct FlowStep: WireMessage {
   public var retries: UInt32?
   /// The maximum number of the items of `for_each` that run at the same time. 0 means no limit.
   public var parallel: UInt32 = 0
-  /// The earlier steps whose work this cleanup step undoes, so that a requeue has to repeat them. Edition
-  /// 2027 requires this field, `undoes_nothing` or `undoes_all`. Without an edition, `undoes_all` is implied.
+  /// The earlier steps whose work this cleanup step undoes, so that a requeue has to repeat them. A
+  /// cleanup step must have this field, `undoes_nothing` or `undoes_all`.
   public var undoes: [String] = []
   /// If true, this cleanup step undoes no work, for example because it only sends a message.
   public var undoesNothing: Bool = false
@@ -557,7 +556,7 @@ public struct FlowStep: WireMessage {
   public var spread: Bool?
   public var shareWorkspace: Bool?
   public var repeatOnChange: Bool?
-  /// What `retries` apply to if the step runs a flow. In edition 2027, the default is FLOW.
+  /// To retry each command of a sub-flow, put `retries` on the sub-flow's own steps.
   public var retryScope: FlowStep.RetryScope = .unspecified
   /// If true, this cleanup step undoes the work of every step that it depends on.
   public var undoesAll: Bool = false
@@ -624,6 +623,8 @@ public struct JobRevision: WireMessage {
     case scheduleChanged
     /// An earlier version was restored.
     case rolledBack
+    /// The upgrade to a new release has migrated the job.
+    case upgraded
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -637,6 +638,7 @@ public struct JobRevision: WireMessage {
       case 5: self = .disabled
       case 6: self = .scheduleChanged
       case 7: self = .rolledBack
+      case 8: self = .upgraded
       default: self = .unrecognized(rawValue)
       }
     }
@@ -651,6 +653,7 @@ public struct JobRevision: WireMessage {
       case .disabled: 5
       case .scheduleChanged: 6
       case .rolledBack: 7
+      case .upgraded: 8
       case .unrecognized(let value): value
       }
     }
@@ -665,11 +668,12 @@ public struct JobRevision: WireMessage {
       case .disabled: "DISABLED"
       case .scheduleChanged: "SCHEDULE_CHANGED"
       case .rolledBack: "ROLLED_BACK"
+      case .upgraded: "UPGRADED"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .created, .updated, .deployed, .enabled, .disabled, .scheduleChanged, .rolledBack]
+    public static let allCases: [Self] = [.unspecified, .created, .updated, .deployed, .enabled, .disabled, .scheduleChanged, .rolledBack, .upgraded]
   }
 
   /// The number of the version.
@@ -1323,8 +1327,8 @@ public struct ApplyJobsRequest: WireMessage {
   /// (`VERSION_MISMATCH`) unless each job has its version. 0 means that the job must not exist.
   public var expectedVersions: [UInt64] = []
   /// Lets `prune` delete a job whose waiting executions need an application's handler. Otherwise the call
-  /// fails with FAILED_PRECONDITION (`JOB_HAS_LIVE_EXECUTIONS`) if that job or one of `jobs` has an
-  /// edition. In any case, the deleted job has the warning WORK_ORPHANED.
+  /// fails with FAILED_PRECONDITION (`JOB_HAS_LIVE_EXECUTIONS`). The deleted job has the warning
+  /// WORK_ORPHANED.
   public var orphan: Bool = false
 
   public init(jobs: [Job] = [], prune: Bool = false, owner: String = "", validateOnly: Bool = false, outdatedSchedules: [String] = [], withSchedules: Bool = false, schedules: [Schedule] = [], pruneOnly: [String] = [], commit: String = "", compareOnly: Bool = false, expectedVersions: [UInt64] = [], orphan: Bool = false) {
@@ -1431,7 +1435,7 @@ public struct ApplyJobsResponse: WireMessage {
 extension Job: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Job
   public static var typeName: String { "carillon.v1.Job" }
-  public static var rules: MessageRules { MessageRules(370) }
+  public static var rules: MessageRules { MessageRules(369) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job()
   }
@@ -2002,7 +2006,7 @@ extension Job: @unsafe ProtobufCBacked {
 extension FlowStep: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FlowStep
   public static var typeName: String { "carillon.v1.FlowStep" }
-  public static var rules: MessageRules { MessageRules(371) }
+  public static var rules: MessageRules { MessageRules(370) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__flow_step()
   }
@@ -2207,7 +2211,7 @@ extension FlowStep: @unsafe ProtobufCBacked {
 extension JobRevision: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__JobRevision
   public static var typeName: String { "carillon.v1.JobRevision" }
-  public static var rules: MessageRules { MessageRules(372) }
+  public static var rules: MessageRules { MessageRules(371) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_revision()
   }
@@ -2299,7 +2303,7 @@ extension JobRevision: @unsafe ProtobufCBacked {
 extension ListJobVersionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobVersionsRequest
   public static var typeName: String { "carillon.v1.ListJobVersionsRequest" }
-  public static var rules: MessageRules { MessageRules(373) }
+  public static var rules: MessageRules { MessageRules(372) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_versions_request()
   }
@@ -2346,7 +2350,7 @@ extension ListJobVersionsRequest: @unsafe ProtobufCBacked {
 extension ListJobVersionsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobVersionsResponse
   public static var typeName: String { "carillon.v1.ListJobVersionsResponse" }
-  public static var rules: MessageRules { MessageRules(374) }
+  public static var rules: MessageRules { MessageRules(373) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_versions_response()
   }
@@ -2393,7 +2397,7 @@ extension ListJobVersionsResponse: @unsafe ProtobufCBacked {
 extension GetJobVersionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetJobVersionRequest
   public static var typeName: String { "carillon.v1.GetJobVersionRequest" }
-  public static var rules: MessageRules { MessageRules(375) }
+  public static var rules: MessageRules { MessageRules(374) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_job_version_request()
   }
@@ -2435,7 +2439,7 @@ extension GetJobVersionRequest: @unsafe ProtobufCBacked {
 extension RollbackJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RollbackJobRequest
   public static var typeName: String { "carillon.v1.RollbackJobRequest" }
-  public static var rules: MessageRules { MessageRules(376) }
+  public static var rules: MessageRules { MessageRules(375) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rollback_job_request()
   }
@@ -2483,7 +2487,7 @@ extension RollbackJobRequest: @unsafe ProtobufCBacked {
 extension IndexedLabel: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__IndexedLabel
   public static var typeName: String { "carillon.v1.IndexedLabel" }
-  public static var rules: MessageRules { MessageRules(377) }
+  public static var rules: MessageRules { MessageRules(376) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__indexed_label()
   }
@@ -2527,7 +2531,7 @@ extension IndexedLabel: @unsafe ProtobufCBacked {
 extension EndedExecution: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EndedExecution
   public static var typeName: String { "carillon.v1.EndedExecution" }
-  public static var rules: MessageRules { MessageRules(378) }
+  public static var rules: MessageRules { MessageRules(377) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__ended_execution()
   }
@@ -2571,7 +2575,7 @@ extension EndedExecution: @unsafe ProtobufCBacked {
 extension CreateJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateJobRequest
   public static var typeName: String { "carillon.v1.CreateJobRequest" }
-  public static var rules: MessageRules { MessageRules(379) }
+  public static var rules: MessageRules { MessageRules(378) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_job_request()
   }
@@ -2615,7 +2619,7 @@ extension CreateJobRequest: @unsafe ProtobufCBacked {
 extension GetJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetJobRequest
   public static var typeName: String { "carillon.v1.GetJobRequest" }
-  public static var rules: MessageRules { MessageRules(380) }
+  public static var rules: MessageRules { MessageRules(379) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_job_request()
   }
@@ -2654,7 +2658,7 @@ extension GetJobRequest: @unsafe ProtobufCBacked {
 extension ListJobsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobsRequest
   public static var typeName: String { "carillon.v1.ListJobsRequest" }
-  public static var rules: MessageRules { MessageRules(381) }
+  public static var rules: MessageRules { MessageRules(380) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_jobs_request()
   }
@@ -2719,7 +2723,7 @@ extension ListJobsRequest: @unsafe ProtobufCBacked {
 extension ListJobsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobsResponse
   public static var typeName: String { "carillon.v1.ListJobsResponse" }
-  public static var rules: MessageRules { MessageRules(382) }
+  public static var rules: MessageRules { MessageRules(381) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_jobs_response()
   }
@@ -2781,7 +2785,7 @@ extension ListJobsResponse: @unsafe ProtobufCBacked {
 extension SummarizeJobsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SummarizeJobsRequest
   public static var typeName: String { "carillon.v1.SummarizeJobsRequest" }
-  public static var rules: MessageRules { MessageRules(383) }
+  public static var rules: MessageRules { MessageRules(382) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__summarize_jobs_request()
   }
@@ -2849,7 +2853,7 @@ extension SummarizeJobsRequest: @unsafe ProtobufCBacked {
 extension SummarizeJobsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SummarizeJobsResponse
   public static var typeName: String { "carillon.v1.SummarizeJobsResponse" }
-  public static var rules: MessageRules { MessageRules(384) }
+  public static var rules: MessageRules { MessageRules(383) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__summarize_jobs_response()
   }
@@ -2909,7 +2913,7 @@ extension SummarizeJobsResponse: @unsafe ProtobufCBacked {
 extension JobSummary: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__JobSummary
   public static var typeName: String { "carillon.v1.JobSummary" }
-  public static var rules: MessageRules { MessageRules(385) }
+  public static var rules: MessageRules { MessageRules(384) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_summary()
   }
@@ -3067,7 +3071,7 @@ extension JobSummary: @unsafe ProtobufCBacked {
 extension JobSummary.Run: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__JobSummary__Run
   public static var typeName: String { "carillon.v1.JobSummary.Run" }
-  public static var rules: MessageRules { MessageRules(386) }
+  public static var rules: MessageRules { MessageRules(385) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_summary__run()
   }
@@ -3119,7 +3123,7 @@ extension JobSummary.Run: @unsafe ProtobufCBacked {
 extension ListJobDaysRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobDaysRequest
   public static var typeName: String { "carillon.v1.ListJobDaysRequest" }
-  public static var rules: MessageRules { MessageRules(387) }
+  public static var rules: MessageRules { MessageRules(386) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_days_request()
   }
@@ -3163,7 +3167,7 @@ extension ListJobDaysRequest: @unsafe ProtobufCBacked {
 extension ListJobDaysResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobDaysResponse
   public static var typeName: String { "carillon.v1.ListJobDaysResponse" }
-  public static var rules: MessageRules { MessageRules(388) }
+  public static var rules: MessageRules { MessageRules(387) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_days_response()
   }
@@ -3212,7 +3216,7 @@ extension ListJobDaysResponse: @unsafe ProtobufCBacked {
 extension ListJobDaysResponse.Day: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobDaysResponse__Day
   public static var typeName: String { "carillon.v1.ListJobDaysResponse.Day" }
-  public static var rules: MessageRules { MessageRules(389) }
+  public static var rules: MessageRules { MessageRules(388) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_days_response__day()
   }
@@ -3275,7 +3279,7 @@ extension ListJobDaysResponse.Day: @unsafe ProtobufCBacked {
 extension UpdateJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateJobRequest
   public static var typeName: String { "carillon.v1.UpdateJobRequest" }
-  public static var rules: MessageRules { MessageRules(390) }
+  public static var rules: MessageRules { MessageRules(389) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_job_request()
   }
@@ -3327,7 +3331,7 @@ extension UpdateJobRequest: @unsafe ProtobufCBacked {
 extension RenameJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RenameJobRequest
   public static var typeName: String { "carillon.v1.RenameJobRequest" }
-  public static var rules: MessageRules { MessageRules(391) }
+  public static var rules: MessageRules { MessageRules(390) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rename_job_request()
   }
@@ -3377,7 +3381,7 @@ extension RenameJobRequest: @unsafe ProtobufCBacked {
 extension DeleteJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteJobRequest
   public static var typeName: String { "carillon.v1.DeleteJobRequest" }
-  public static var rules: MessageRules { MessageRules(392) }
+  public static var rules: MessageRules { MessageRules(391) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_job_request()
   }
@@ -3425,7 +3429,7 @@ extension DeleteJobRequest: @unsafe ProtobufCBacked {
 extension EnableJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnableJobRequest
   public static var typeName: String { "carillon.v1.EnableJobRequest" }
-  public static var rules: MessageRules { MessageRules(393) }
+  public static var rules: MessageRules { MessageRules(392) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enable_job_request()
   }
@@ -3467,7 +3471,7 @@ extension EnableJobRequest: @unsafe ProtobufCBacked {
 extension DisableJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DisableJobRequest
   public static var typeName: String { "carillon.v1.DisableJobRequest" }
-  public static var rules: MessageRules { MessageRules(394) }
+  public static var rules: MessageRules { MessageRules(393) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__disable_job_request()
   }
@@ -3517,7 +3521,7 @@ extension DisableJobRequest: @unsafe ProtobufCBacked {
 extension ExecuteJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExecuteJobRequest
   public static var typeName: String { "carillon.v1.ExecuteJobRequest" }
-  public static var rules: MessageRules { MessageRules(395) }
+  public static var rules: MessageRules { MessageRules(394) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execute_job_request()
   }
@@ -3609,7 +3613,7 @@ extension ExecuteJobRequest: @unsafe ProtobufCBacked {
 extension ApplyJobsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyJobsRequest
   public static var typeName: String { "carillon.v1.ApplyJobsRequest" }
-  public static var rules: MessageRules { MessageRules(396) }
+  public static var rules: MessageRules { MessageRules(395) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_request()
   }
@@ -3708,7 +3712,7 @@ extension ApplyJobsRequest: @unsafe ProtobufCBacked {
 extension ApplyJobsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyJobsResponse
   public static var typeName: String { "carillon.v1.ApplyJobsResponse" }
-  public static var rules: MessageRules { MessageRules(397) }
+  public static var rules: MessageRules { MessageRules(396) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_response()
   }
@@ -3750,7 +3754,7 @@ extension ApplyJobsResponse: @unsafe ProtobufCBacked {
 extension ApplyJobsResponse.Item: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyJobsResponse__Item
   public static var typeName: String { "carillon.v1.ApplyJobsResponse.Item" }
-  public static var rules: MessageRules { MessageRules(398) }
+  public static var rules: MessageRules { MessageRules(397) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_response__item()
   }

@@ -153,8 +153,6 @@ public struct Module: WireMessage {
     public var name: String = ""
     /// The path of the handler within the bundle.
     public var path: String = ""
-    /// Use `Job.description`.
-    public var description: String = ""
     /// The job's cron expression, if it has one.
     public var schedule: String = ""
     /// The maximum duration of an attempt.
@@ -163,10 +161,9 @@ public struct Module: WireMessage {
     /// The job that was created for this entry.
     public var job: String = ""
 
-    public init(name: String = "", path: String = "", description: String = "", schedule: String = "", timeout: TimeSpan? = nil, retries: UInt32? = nil, job: String = "") {
+    public init(name: String = "", path: String = "", schedule: String = "", timeout: TimeSpan? = nil, retries: UInt32? = nil, job: String = "") {
       self.name = name
       self.path = path
-      self.description = description
       self.schedule = schedule
       self.timeout = timeout
       self.retries = retries
@@ -373,14 +370,10 @@ public struct Module: WireMessage {
   public var emitters: [Module.Emitter] = []
   /// The hooks that the manifest declares.
   public var routes: [Module.Route] = []
-  /// Use `Job.isolation`.
-  public var isolation: [String] = []
   /// When the module was created.
   public var createTime: Instant?
   /// When the module was last changed.
   public var updateTime: Instant?
-  /// Use `Job.labels`.
-  public var labels: [Label] = []
   /// The principal that created the module.
   public var creator: String = ""
   /// The earlier versions that RollbackModule can restore, newest first.
@@ -395,7 +388,7 @@ public struct Module: WireMessage {
   /// response to a call that changes the module.
   public var changes: [ApplyModuleResponse.Change] = []
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, state: Module.State = .unspecified, moduleVersion: String = "", bundle: String = "", manifest: Bytes = [], description: String = "", handlers: [Module.Handler] = [], listeners: [Module.Listener] = [], emitters: [Module.Emitter] = [], routes: [Module.Route] = [], isolation: [String] = [], createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", history: [Module.Version] = [], disabled: Pause? = nil, changes: [ApplyModuleResponse.Change] = []) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, state: Module.State = .unspecified, moduleVersion: String = "", bundle: String = "", manifest: Bytes = [], description: String = "", handlers: [Module.Handler] = [], listeners: [Module.Listener] = [], emitters: [Module.Emitter] = [], routes: [Module.Route] = [], createTime: Instant? = nil, updateTime: Instant? = nil, creator: String = "", history: [Module.Version] = [], disabled: Pause? = nil, changes: [ApplyModuleResponse.Change] = []) {
     self.name = name
     self.id = id
     self.version = version
@@ -408,10 +401,8 @@ public struct Module: WireMessage {
     self.listeners = listeners
     self.emitters = emitters
     self.routes = routes
-    self.isolation = isolation
     self.createTime = createTime
     self.updateTime = updateTime
-    self.labels = labels
     self.creator = creator
     self.history = history
     self.changes = changes
@@ -423,7 +414,7 @@ public struct Module: WireMessage {
 
 public struct ApplyModuleRequest: WireMessage {
   /// The manifest, as JSON or YAML. JSON may have comments and trailing commas. Over REST, send YAML as a
-  /// string. Releases before 0.4.0 accept only JSON.
+  /// string.
   public var manifest: Bytes = []
   /// The hash of a bundle that has been uploaded.
   public var bundle: String = ""
@@ -507,7 +498,7 @@ public struct ApplyModuleResponse: WireMessage {
   public var changes: [ApplyModuleResponse.Change] = []
   /// Human-readable warnings about the module.
   public var warnings: [String] = []
-  /// The entries of `warnings` with their codes, in the same order. Releases before 0.4.0 omit this field.
+  /// The entries of `warnings` with their codes, in the same order.
   public var warningDetails: [Warning] = []
 
   public init(module: Module? = nil, changes: [ApplyModuleResponse.Change] = [], warnings: [String] = [], warningDetails: [Warning] = []) {
@@ -641,7 +632,7 @@ public struct DeleteModuleRequest: WireMessage {
 
 public struct ValidateManifestRequest: WireMessage {
   /// The manifest, as JSON or YAML. JSON may have comments and trailing commas. Over REST, send YAML as a
-  /// string. Releases before 0.4.0 accept only JSON.
+  /// string.
   public var manifest: Bytes = []
   /// The module's name, if the manifest has none.
   public var name: String = ""
@@ -726,7 +717,7 @@ public struct CallHookRequest: WireMessage {
 extension Bundle: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Bundle
   public static var typeName: String { "carillon.v1.Bundle" }
-  public static var rules: MessageRules { MessageRules(409) }
+  public static var rules: MessageRules { MessageRules(408) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__bundle()
   }
@@ -779,7 +770,7 @@ extension Bundle: @unsafe ProtobufCBacked {
 extension UploadBundleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UploadBundleRequest
   public static var typeName: String { "carillon.v1.UploadBundleRequest" }
-  public static var rules: MessageRules { MessageRules(410) }
+  public static var rules: MessageRules { MessageRules(409) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__upload_bundle_request()
   }
@@ -832,7 +823,7 @@ extension UploadBundleRequest: @unsafe ProtobufCBacked {
 extension UploadBundleResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UploadBundleResponse
   public static var typeName: String { "carillon.v1.UploadBundleResponse" }
-  public static var rules: MessageRules { MessageRules(411) }
+  public static var rules: MessageRules { MessageRules(410) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__upload_bundle_response()
   }
@@ -873,7 +864,7 @@ extension UploadBundleResponse: @unsafe ProtobufCBacked {
 extension GetBundleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetBundleRequest
   public static var typeName: String { "carillon.v1.GetBundleRequest" }
-  public static var rules: MessageRules { MessageRules(412) }
+  public static var rules: MessageRules { MessageRules(411) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_bundle_request()
   }
@@ -912,7 +903,7 @@ extension GetBundleRequest: @unsafe ProtobufCBacked {
 extension DownloadBundleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DownloadBundleRequest
   public static var typeName: String { "carillon.v1.DownloadBundleRequest" }
-  public static var rules: MessageRules { MessageRules(413) }
+  public static var rules: MessageRules { MessageRules(412) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__download_bundle_request()
   }
@@ -954,7 +945,7 @@ extension DownloadBundleRequest: @unsafe ProtobufCBacked {
 extension DownloadBundleResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DownloadBundleResponse
   public static var typeName: String { "carillon.v1.DownloadBundleResponse" }
-  public static var rules: MessageRules { MessageRules(414) }
+  public static var rules: MessageRules { MessageRules(413) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__download_bundle_response()
   }
@@ -1002,7 +993,7 @@ extension DownloadBundleResponse: @unsafe ProtobufCBacked {
 extension Module: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Module
   public static var typeName: String { "carillon.v1.Module" }
-  public static var rules: MessageRules { MessageRules(415) }
+  public static var rules: MessageRules { MessageRules(414) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module()
   }
@@ -1040,14 +1031,8 @@ extension Module: @unsafe ProtobufCBacked {
     if unsafe c.pointee.n_routes > 0 {
       self.routes = try unsafe Reading.messages(c.pointee.n_routes, c.pointee.routes, "routes")
     }
-    if unsafe c.pointee.n_isolation > 0 {
-      self.isolation = try unsafe Reading.texts(c.pointee.n_isolation, c.pointee.isolation, "isolation")
-    }
     if unsafe c.pointee.create_time != nil { self.createTime = try unsafe Reading.instant(c.pointee.create_time, "create_time") }
     if unsafe c.pointee.update_time != nil { self.updateTime = try unsafe Reading.instant(c.pointee.update_time, "update_time") }
-    if unsafe c.pointee.n_labels > 0 {
-      self.labels = try unsafe Reading.labels(c.pointee.n_labels, "labels") { place in unsafe (c.pointee.labels[place]?.pointee.key, c.pointee.labels[place]?.pointee.value) }
-    }
     if unsafe c.pointee.creator.len > 0 { self.creator = try unsafe Reading.text(c.pointee.creator, "creator") }
     if unsafe c.pointee.n_history > 0 {
       self.history = try unsafe Reading.messages(c.pointee.n_history, c.pointee.history, "history")
@@ -1099,23 +1084,11 @@ extension Module: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_routes = routes.count
       unsafe c.pointee.routes = Writing.messages(routes)
     }
-    if !isolation.isEmpty {
-      unsafe c.pointee.n_isolation = isolation.count
-      unsafe c.pointee.isolation = Writing.all(isolation)
-    }
     if let createTime {
       unsafe c.pointee.create_time = Writing.instant(createTime)
     }
     if let updateTime {
       unsafe c.pointee.update_time = Writing.instant(updateTime)
-    }
-    if !labels.isEmpty {
-      unsafe c.pointee.n_labels = labels.count
-      unsafe c.pointee.labels = Writing.labels(labels, Carillon__V1__Module__LabelsEntry.self) { entry, key, value in
-        unsafe carillon__v1__module__labels_entry__init(entry)
-        unsafe entry.pointee.key = key
-        unsafe entry.pointee.value = value
-      }
     }
     if !creator.isEmpty {
       unsafe c.pointee.creator = Writing.bytes(creator)
@@ -1147,10 +1120,8 @@ extension Module: @unsafe ProtobufCBacked {
     writer.field("listeners", listeners)
     writer.field("emitters", emitters)
     writer.field("routes", routes)
-    writer.field("isolation", isolation)
     writer.field("createTime", createTime)
     writer.field("updateTime", updateTime)
-    writer.field("labels", labels: labels)
     writer.field("creator", creator)
     writer.field("history", history)
     writer.field("disabled", disabled)
@@ -1162,7 +1133,7 @@ extension Module: @unsafe ProtobufCBacked {
 extension Module.Handler: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Module__Handler
   public static var typeName: String { "carillon.v1.Module.Handler" }
-  public static var rules: MessageRules { MessageRules(416) }
+  public static var rules: MessageRules { MessageRules(415) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module__handler()
   }
@@ -1182,7 +1153,6 @@ extension Module.Handler: @unsafe ProtobufCBacked {
   mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
     if unsafe c.pointee.path.len > 0 { self.path = try unsafe Reading.text(c.pointee.path, "path") }
-    if unsafe c.pointee.description.len > 0 { self.description = try unsafe Reading.text(c.pointee.description, "description") }
     if unsafe c.pointee.schedule.len > 0 { self.schedule = try unsafe Reading.text(c.pointee.schedule, "schedule") }
     if unsafe c.pointee.timeout != nil { self.timeout = try unsafe Reading.timeout(c.pointee.timeout, "timeout") }
     if unsafe c.pointee.retries_presence_case.rawValue == 6 {
@@ -1199,9 +1169,6 @@ extension Module.Handler: @unsafe ProtobufCBacked {
     }
     if !path.isEmpty {
       unsafe c.pointee.path = Writing.bytes(path)
-    }
-    if !description.isEmpty {
-      unsafe c.pointee.description = Writing.bytes(description)
     }
     if !schedule.isEmpty {
       unsafe c.pointee.schedule = Writing.bytes(schedule)
@@ -1222,7 +1189,6 @@ extension Module.Handler: @unsafe ProtobufCBacked {
     writer.beginObject()
     writer.field("name", name)
     writer.field("path", path)
-    writer.field("description", description)
     writer.field("schedule", schedule)
     writer.field("timeout", timeout)
     if let retries { writer.present("retries", retries) }
@@ -1234,7 +1200,7 @@ extension Module.Handler: @unsafe ProtobufCBacked {
 extension Module.Listener: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Module__Listener
   public static var typeName: String { "carillon.v1.Module.Listener" }
-  public static var rules: MessageRules { MessageRules(417) }
+  public static var rules: MessageRules { MessageRules(416) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module__listener()
   }
@@ -1294,7 +1260,7 @@ extension Module.Listener: @unsafe ProtobufCBacked {
 extension Module.Emitter: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Module__Emitter
   public static var typeName: String { "carillon.v1.Module.Emitter" }
-  public static var rules: MessageRules { MessageRules(418) }
+  public static var rules: MessageRules { MessageRules(417) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module__emitter()
   }
@@ -1343,7 +1309,7 @@ extension Module.Emitter: @unsafe ProtobufCBacked {
 extension Module.Route: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Module__Route
   public static var typeName: String { "carillon.v1.Module.Route" }
-  public static var rules: MessageRules { MessageRules(419) }
+  public static var rules: MessageRules { MessageRules(418) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module__route()
   }
@@ -1439,7 +1405,7 @@ extension Module.Route: @unsafe ProtobufCBacked {
 extension Module.Version: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Module__Version
   public static var typeName: String { "carillon.v1.Module.Version" }
-  public static var rules: MessageRules { MessageRules(420) }
+  public static var rules: MessageRules { MessageRules(419) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module__version()
   }
@@ -1493,7 +1459,7 @@ extension Module.Version: @unsafe ProtobufCBacked {
 extension ApplyModuleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyModuleRequest
   public static var typeName: String { "carillon.v1.ApplyModuleRequest" }
-  public static var rules: MessageRules { MessageRules(421) }
+  public static var rules: MessageRules { MessageRules(420) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_module_request()
   }
@@ -1558,7 +1524,7 @@ extension ApplyModuleRequest: @unsafe ProtobufCBacked {
 extension BundleFunctions: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__BundleFunctions
   public static var typeName: String { "carillon.v1.BundleFunctions" }
-  public static var rules: MessageRules { MessageRules(422) }
+  public static var rules: MessageRules { MessageRules(421) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__bundle_functions()
   }
@@ -1600,7 +1566,7 @@ extension BundleFunctions: @unsafe ProtobufCBacked {
 extension ApplyModuleResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyModuleResponse
   public static var typeName: String { "carillon.v1.ApplyModuleResponse" }
-  public static var rules: MessageRules { MessageRules(423) }
+  public static var rules: MessageRules { MessageRules(422) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_module_response()
   }
@@ -1665,7 +1631,7 @@ extension ApplyModuleResponse: @unsafe ProtobufCBacked {
 extension ApplyModuleResponse.Change: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyModuleResponse__Change
   public static var typeName: String { "carillon.v1.ApplyModuleResponse.Change" }
-  public static var rules: MessageRules { MessageRules(424) }
+  public static var rules: MessageRules { MessageRules(423) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_module_response__change()
   }
@@ -1743,7 +1709,7 @@ extension ApplyModuleResponse.Change: @unsafe ProtobufCBacked {
 extension GetModuleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetModuleRequest
   public static var typeName: String { "carillon.v1.GetModuleRequest" }
-  public static var rules: MessageRules { MessageRules(425) }
+  public static var rules: MessageRules { MessageRules(424) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_module_request()
   }
@@ -1782,7 +1748,7 @@ extension GetModuleRequest: @unsafe ProtobufCBacked {
 extension ListModulesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListModulesRequest
   public static var typeName: String { "carillon.v1.ListModulesRequest" }
-  public static var rules: MessageRules { MessageRules(426) }
+  public static var rules: MessageRules { MessageRules(425) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_modules_request()
   }
@@ -1834,7 +1800,7 @@ extension ListModulesRequest: @unsafe ProtobufCBacked {
 extension ListModulesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListModulesResponse
   public static var typeName: String { "carillon.v1.ListModulesResponse" }
-  public static var rules: MessageRules { MessageRules(427) }
+  public static var rules: MessageRules { MessageRules(426) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_modules_response()
   }
@@ -1889,7 +1855,7 @@ extension ListModulesResponse: @unsafe ProtobufCBacked {
 extension EnableModuleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnableModuleRequest
   public static var typeName: String { "carillon.v1.EnableModuleRequest" }
-  public static var rules: MessageRules { MessageRules(428) }
+  public static var rules: MessageRules { MessageRules(427) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enable_module_request()
   }
@@ -1931,7 +1897,7 @@ extension EnableModuleRequest: @unsafe ProtobufCBacked {
 extension DisableModuleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DisableModuleRequest
   public static var typeName: String { "carillon.v1.DisableModuleRequest" }
-  public static var rules: MessageRules { MessageRules(429) }
+  public static var rules: MessageRules { MessageRules(428) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__disable_module_request()
   }
@@ -1981,7 +1947,7 @@ extension DisableModuleRequest: @unsafe ProtobufCBacked {
 extension RollbackModuleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RollbackModuleRequest
   public static var typeName: String { "carillon.v1.RollbackModuleRequest" }
-  public static var rules: MessageRules { MessageRules(430) }
+  public static var rules: MessageRules { MessageRules(429) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rollback_module_request()
   }
@@ -2031,7 +1997,7 @@ extension RollbackModuleRequest: @unsafe ProtobufCBacked {
 extension DeleteModuleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteModuleRequest
   public static var typeName: String { "carillon.v1.DeleteModuleRequest" }
-  public static var rules: MessageRules { MessageRules(431) }
+  public static var rules: MessageRules { MessageRules(430) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_module_request()
   }
@@ -2076,7 +2042,7 @@ extension DeleteModuleRequest: @unsafe ProtobufCBacked {
 extension ValidateManifestRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ValidateManifestRequest
   public static var typeName: String { "carillon.v1.ValidateManifestRequest" }
-  public static var rules: MessageRules { MessageRules(432) }
+  public static var rules: MessageRules { MessageRules(431) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__validate_manifest_request()
   }
@@ -2120,7 +2086,7 @@ extension ValidateManifestRequest: @unsafe ProtobufCBacked {
 extension ValidateManifestResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ValidateManifestResponse
   public static var typeName: String { "carillon.v1.ValidateManifestResponse" }
-  public static var rules: MessageRules { MessageRules(433) }
+  public static var rules: MessageRules { MessageRules(432) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__validate_manifest_response()
   }
@@ -2169,7 +2135,7 @@ extension ValidateManifestResponse: @unsafe ProtobufCBacked {
 extension ValidateManifestResponse.Problem: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ValidateManifestResponse__Problem
   public static var typeName: String { "carillon.v1.ValidateManifestResponse.Problem" }
-  public static var rules: MessageRules { MessageRules(434) }
+  public static var rules: MessageRules { MessageRules(433) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__validate_manifest_response__problem()
   }
@@ -2227,7 +2193,7 @@ extension ValidateManifestResponse.Problem: @unsafe ProtobufCBacked {
 extension CallHookRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CallHookRequest
   public static var typeName: String { "carillon.v1.CallHookRequest" }
-  public static var rules: MessageRules { MessageRules(435) }
+  public static var rules: MessageRules { MessageRules(434) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__call_hook_request()
   }

@@ -24,12 +24,6 @@ public struct Operation: WireMessage {
     case backfill
     /// Delivers stored events again.
     case replay
-    /// Retention runs continuously, and is not an operation.
-    case retention
-    /// A deletion is not an operation. It continues automatically and cannot be stopped.
-    case delete
-    /// Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.
-    case makeUp
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -43,9 +37,6 @@ public struct Operation: WireMessage {
       case 5: self = .reprioritize
       case 6: self = .backfill
       case 7: self = .replay
-      case 8: self = .retention
-      case 9: self = .delete
-      case 10: self = .makeUp
       default: self = .unrecognized(rawValue)
       }
     }
@@ -60,9 +51,6 @@ public struct Operation: WireMessage {
       case .reprioritize: 5
       case .backfill: 6
       case .replay: 7
-      case .retention: 8
-      case .delete: 9
-      case .makeUp: 10
       case .unrecognized(let value): value
       }
     }
@@ -77,14 +65,11 @@ public struct Operation: WireMessage {
       case .reprioritize: "REPRIORITIZE"
       case .backfill: "BACKFILL"
       case .replay: "REPLAY"
-      case .retention: "RETENTION"
-      case .delete: "DELETE"
-      case .makeUp: "MAKE_UP"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .requeue, .discard, .cancel, .purge, .reprioritize, .backfill, .replay, .retention, .delete, .makeUp]
+    public static let allCases: [Self] = [.unspecified, .requeue, .discard, .cancel, .purge, .reprioritize, .backfill, .replay]
   }
 
   /// The state of an operation.
@@ -192,8 +177,6 @@ public struct Operation: WireMessage {
   public var createTime: Instant?
   /// When the operation last changed.
   public var updateTime: Instant?
-  /// Operations have no labels. Use `kind`, `subject` and `creator`.
-  public var labels: [Label] = []
   /// The principal that started the operation, and with whose permissions it acts.
   public var creator: String = ""
   /// When the operation ended.
@@ -222,7 +205,7 @@ public struct Operation: WireMessage {
   /// backfill of this range resumes it.
   public var remainingRange: TimeRange?
 
-  public init(id: String = "", kind: Operation.Kind = .unspecified, state: Operation.State = .unspecified, total: UInt64 = 0, done: UInt64 = 0, failed: UInt64 = 0, skipped: UInt64 = 0, description: String = "", error: ItemError? = nil, itemErrors: [ItemError] = [], version: UInt64 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", endTime: Instant? = nil, estimate: TimeSpan? = nil, selection: Selection? = nil, subject: String = "", counting: Bool = false, cancelledBy: String = "", range: TimeRange? = nil, priority: UInt32 = 0, warnings: [String] = [], liveRuns: UInt64 = 0, failedRuns: [Operation.FailedRun] = [], remainingRange: TimeRange? = nil) {
+  public init(id: String = "", kind: Operation.Kind = .unspecified, state: Operation.State = .unspecified, total: UInt64 = 0, done: UInt64 = 0, failed: UInt64 = 0, skipped: UInt64 = 0, description: String = "", error: ItemError? = nil, itemErrors: [ItemError] = [], version: UInt64 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, creator: String = "", endTime: Instant? = nil, estimate: TimeSpan? = nil, selection: Selection? = nil, subject: String = "", counting: Bool = false, cancelledBy: String = "", range: TimeRange? = nil, priority: UInt32 = 0, warnings: [String] = [], liveRuns: UInt64 = 0, failedRuns: [Operation.FailedRun] = [], remainingRange: TimeRange? = nil) {
     self.id = id
     self.kind = kind
     self.state = state
@@ -236,7 +219,6 @@ public struct Operation: WireMessage {
     self.version = version
     self.createTime = createTime
     self.updateTime = updateTime
-    self.labels = labels
     self.creator = creator
     self.endTime = endTime
     self.estimate = estimate
@@ -367,9 +349,6 @@ extension Operation: @unsafe ProtobufCBacked {
     self.version = unsafe c.pointee.version
     if unsafe c.pointee.create_time != nil { self.createTime = try unsafe Reading.instant(c.pointee.create_time, "create_time") }
     if unsafe c.pointee.update_time != nil { self.updateTime = try unsafe Reading.instant(c.pointee.update_time, "update_time") }
-    if unsafe c.pointee.n_labels > 0 {
-      self.labels = try unsafe Reading.labels(c.pointee.n_labels, "labels") { place in unsafe (c.pointee.labels[place]?.pointee.key, c.pointee.labels[place]?.pointee.value) }
-    }
     if unsafe c.pointee.creator.len > 0 { self.creator = try unsafe Reading.text(c.pointee.creator, "creator") }
     if unsafe c.pointee.end_time != nil { self.endTime = try unsafe Reading.instant(c.pointee.end_time, "end_time") }
     if unsafe c.pointee.estimate != nil { self.estimate = try unsafe Reading.timeout(c.pointee.estimate, "estimate") }
@@ -424,14 +403,6 @@ extension Operation: @unsafe ProtobufCBacked {
     if let updateTime {
       unsafe c.pointee.update_time = Writing.instant(updateTime)
     }
-    if !labels.isEmpty {
-      unsafe c.pointee.n_labels = labels.count
-      unsafe c.pointee.labels = Writing.labels(labels, Carillon__V1__Operation__LabelsEntry.self) { entry, key, value in
-        unsafe carillon__v1__operation__labels_entry__init(entry)
-        unsafe entry.pointee.key = key
-        unsafe entry.pointee.value = value
-      }
-    }
     if !creator.isEmpty {
       unsafe c.pointee.creator = Writing.bytes(creator)
     }
@@ -484,7 +455,6 @@ extension Operation: @unsafe ProtobufCBacked {
     writer.field("version", version)
     writer.field("createTime", createTime)
     writer.field("updateTime", updateTime)
-    writer.field("labels", labels: labels)
     writer.field("creator", creator)
     writer.field("endTime", endTime)
     writer.field("estimate", estimate)

@@ -41,8 +41,6 @@ public struct Queue: WireMessage {
 
   /// The name of the queue.
   public var name: String = ""
-  /// Queues have no IDs. Use `name`.
-  public var id: String = ""
   /// Output only. The version of the queue, which increases with each change.
   public var version: UInt64 = 0
   /// A description of the queue.
@@ -62,9 +60,6 @@ public struct Queue: WireMessage {
   public var depthLimit: UInt64 = 0
   /// The maximum number of waiting executions with the same fairness key. 0 means no limit.
   public var depthLimitPerKey: UInt64 = 0
-  /// Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting
-  /// executions.
-  public var aging: TimeSpan?
   /// The maximum number of executions with the same fairness key that run at the same time. 0 means no
   /// limit.
   public var concurrencyPerKey: UInt32 = 0
@@ -74,8 +69,6 @@ public struct Queue: WireMessage {
   public var updateTime: Instant?
   /// Labels for finding the queue in lists.
   public var labels: [Label] = []
-  /// A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.
-  public var creator: String = ""
   /// Output only. The number of PENDING executions.
   public var pending: UInt64 = 0
   /// Output only. The number of RUNNING executions.
@@ -94,9 +87,8 @@ public struct Queue: WireMessage {
   /// Output only. The current occurrence of `windows`, or else the next one.
   public var nextWindow: TimeRange?
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, description: String = "", concurrency: UInt32 = 0, rate: RateLimit? = nil, pause: Pause? = nil, weights: [Queue.FairnessWeight] = [], windows: [ExclusionWindow] = [], depthLimit: UInt64 = 0, depthLimitPerKey: UInt64 = 0, aging: TimeSpan? = nil, concurrencyPerKey: UInt32 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", pending: UInt64 = 0, running: UInt64 = 0, delayed: UInt64 = 0, blocked: UInt64 = 0, depths: [Queue.Depth] = [], oldestPendingTime: Instant? = nil, workers: UInt32 = 0, nextWindow: TimeRange? = nil) {
+  public init(name: String = "", version: UInt64 = 0, description: String = "", concurrency: UInt32 = 0, rate: RateLimit? = nil, pause: Pause? = nil, weights: [Queue.FairnessWeight] = [], windows: [ExclusionWindow] = [], depthLimit: UInt64 = 0, depthLimitPerKey: UInt64 = 0, concurrencyPerKey: UInt32 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], pending: UInt64 = 0, running: UInt64 = 0, delayed: UInt64 = 0, blocked: UInt64 = 0, depths: [Queue.Depth] = [], oldestPendingTime: Instant? = nil, workers: UInt32 = 0, nextWindow: TimeRange? = nil) {
     self.name = name
-    self.id = id
     self.version = version
     self.description = description
     self.concurrency = concurrency
@@ -106,12 +98,10 @@ public struct Queue: WireMessage {
     self.windows = windows
     self.depthLimit = depthLimit
     self.depthLimitPerKey = depthLimitPerKey
-    self.aging = aging
     self.concurrencyPerKey = concurrencyPerKey
     self.createTime = createTime
     self.updateTime = updateTime
     self.labels = labels
-    self.creator = creator
     self.pending = pending
     self.running = running
     self.delayed = delayed
@@ -651,7 +641,7 @@ public struct ListFreezesResponse: WireMessage {
 extension Queue: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Queue
   public static var typeName: String { "carillon.v1.Queue" }
-  public static var rules: MessageRules { MessageRules(235) }
+  public static var rules: MessageRules { MessageRules(234) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__queue()
   }
@@ -670,7 +660,6 @@ extension Queue: @unsafe ProtobufCBacked {
   @inline(never)
   mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
-    if unsafe c.pointee.id.len > 0 { self.id = try unsafe Reading.text(c.pointee.id, "id") }
     self.version = unsafe c.pointee.version
     if unsafe c.pointee.description.len > 0 { self.description = try unsafe Reading.text(c.pointee.description, "description") }
     self.concurrency = unsafe c.pointee.concurrency
@@ -688,14 +677,12 @@ extension Queue: @unsafe ProtobufCBacked {
     }
     self.depthLimit = unsafe c.pointee.depth_limit
     self.depthLimitPerKey = unsafe c.pointee.depth_limit_per_key
-    if unsafe c.pointee.aging != nil { self.aging = try unsafe Reading.timeout(c.pointee.aging, "aging") }
     self.concurrencyPerKey = unsafe c.pointee.concurrency_per_key
     if unsafe c.pointee.create_time != nil { self.createTime = try unsafe Reading.instant(c.pointee.create_time, "create_time") }
     if unsafe c.pointee.update_time != nil { self.updateTime = try unsafe Reading.instant(c.pointee.update_time, "update_time") }
     if unsafe c.pointee.n_labels > 0 {
       self.labels = try unsafe Reading.labels(c.pointee.n_labels, "labels") { place in unsafe (c.pointee.labels[place]?.pointee.key, c.pointee.labels[place]?.pointee.value) }
     }
-    if unsafe c.pointee.creator.len > 0 { self.creator = try unsafe Reading.text(c.pointee.creator, "creator") }
     self.pending = unsafe c.pointee.pending
     self.running = unsafe c.pointee.running
     self.delayed = unsafe c.pointee.delayed
@@ -715,9 +702,6 @@ extension Queue: @unsafe ProtobufCBacked {
     unsafe carillon__v1__queue__init(c)
     if !name.isEmpty {
       unsafe c.pointee.name = Writing.bytes(name)
-    }
-    if !id.isEmpty {
-      unsafe c.pointee.id = Writing.bytes(id)
     }
     unsafe c.pointee.version = version
     if !description.isEmpty {
@@ -740,9 +724,6 @@ extension Queue: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.depth_limit = depthLimit
     unsafe c.pointee.depth_limit_per_key = depthLimitPerKey
-    if let aging {
-      unsafe c.pointee.aging = Writing.timeout(aging)
-    }
     unsafe c.pointee.concurrency_per_key = concurrencyPerKey
     if let createTime {
       unsafe c.pointee.create_time = Writing.instant(createTime)
@@ -757,9 +738,6 @@ extension Queue: @unsafe ProtobufCBacked {
         unsafe entry.pointee.key = key
         unsafe entry.pointee.value = value
       }
-    }
-    if !creator.isEmpty {
-      unsafe c.pointee.creator = Writing.bytes(creator)
     }
     unsafe c.pointee.pending = pending
     unsafe c.pointee.running = running
@@ -781,7 +759,6 @@ extension Queue: @unsafe ProtobufCBacked {
   public func write(to writer: inout JSONWriter) {
     writer.beginObject()
     writer.field("name", name)
-    writer.field("id", id)
     writer.field("version", version)
     writer.field("description", description)
     writer.field("concurrency", concurrency)
@@ -791,12 +768,10 @@ extension Queue: @unsafe ProtobufCBacked {
     writer.field("windows", windows)
     writer.field("depthLimit", depthLimit)
     writer.field("depthLimitPerKey", depthLimitPerKey)
-    writer.field("aging", aging)
     writer.field("concurrencyPerKey", concurrencyPerKey)
     writer.field("createTime", createTime)
     writer.field("updateTime", updateTime)
     writer.field("labels", labels: labels)
-    writer.field("creator", creator)
     writer.field("pending", pending)
     writer.field("running", running)
     writer.field("delayed", delayed)
@@ -812,7 +787,7 @@ extension Queue: @unsafe ProtobufCBacked {
 extension Queue.FairnessWeight: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Queue__FairnessWeight
   public static var typeName: String { "carillon.v1.Queue.FairnessWeight" }
-  public static var rules: MessageRules { MessageRules(236) }
+  public static var rules: MessageRules { MessageRules(235) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__queue__fairness_weight()
   }
@@ -854,7 +829,7 @@ extension Queue.FairnessWeight: @unsafe ProtobufCBacked {
 extension Queue.Depth: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Queue__Depth
   public static var typeName: String { "carillon.v1.Queue.Depth" }
-  public static var rules: MessageRules { MessageRules(237) }
+  public static var rules: MessageRules { MessageRules(236) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__queue__depth()
   }
@@ -901,7 +876,7 @@ extension Queue.Depth: @unsafe ProtobufCBacked {
 extension GetQueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetQueueRequest
   public static var typeName: String { "carillon.v1.GetQueueRequest" }
-  public static var rules: MessageRules { MessageRules(238) }
+  public static var rules: MessageRules { MessageRules(237) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_queue_request()
   }
@@ -940,7 +915,7 @@ extension GetQueueRequest: @unsafe ProtobufCBacked {
 extension ListQueuesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListQueuesRequest
   public static var typeName: String { "carillon.v1.ListQueuesRequest" }
-  public static var rules: MessageRules { MessageRules(239) }
+  public static var rules: MessageRules { MessageRules(238) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_queues_request()
   }
@@ -992,7 +967,7 @@ extension ListQueuesRequest: @unsafe ProtobufCBacked {
 extension ListQueuesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListQueuesResponse
   public static var typeName: String { "carillon.v1.ListQueuesResponse" }
-  public static var rules: MessageRules { MessageRules(240) }
+  public static var rules: MessageRules { MessageRules(239) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_queues_response()
   }
@@ -1054,7 +1029,7 @@ extension ListQueuesResponse: @unsafe ProtobufCBacked {
 extension UpdateQueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateQueueRequest
   public static var typeName: String { "carillon.v1.UpdateQueueRequest" }
-  public static var rules: MessageRules { MessageRules(241) }
+  public static var rules: MessageRules { MessageRules(240) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_queue_request()
   }
@@ -1106,7 +1081,7 @@ extension UpdateQueueRequest: @unsafe ProtobufCBacked {
 extension PauseQueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PauseQueueRequest
   public static var typeName: String { "carillon.v1.PauseQueueRequest" }
-  public static var rules: MessageRules { MessageRules(242) }
+  public static var rules: MessageRules { MessageRules(241) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__pause_queue_request()
   }
@@ -1158,7 +1133,7 @@ extension PauseQueueRequest: @unsafe ProtobufCBacked {
 extension ResumeQueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResumeQueueRequest
   public static var typeName: String { "carillon.v1.ResumeQueueRequest" }
-  public static var rules: MessageRules { MessageRules(243) }
+  public static var rules: MessageRules { MessageRules(242) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resume_queue_request()
   }
@@ -1197,7 +1172,7 @@ extension ResumeQueueRequest: @unsafe ProtobufCBacked {
 extension PurgeQueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PurgeQueueRequest
   public static var typeName: String { "carillon.v1.PurgeQueueRequest" }
-  public static var rules: MessageRules { MessageRules(244) }
+  public static var rules: MessageRules { MessageRules(243) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__purge_queue_request()
   }
@@ -1244,7 +1219,7 @@ extension PurgeQueueRequest: @unsafe ProtobufCBacked {
 extension ReprioritizeQueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReprioritizeQueueRequest
   public static var typeName: String { "carillon.v1.ReprioritizeQueueRequest" }
-  public static var rules: MessageRules { MessageRules(245) }
+  public static var rules: MessageRules { MessageRules(244) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__reprioritize_queue_request()
   }
@@ -1294,7 +1269,7 @@ extension ReprioritizeQueueRequest: @unsafe ProtobufCBacked {
 extension Pool: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Pool
   public static var typeName: String { "carillon.v1.Pool" }
-  public static var rules: MessageRules { MessageRules(246) }
+  public static var rules: MessageRules { MessageRules(245) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__pool()
   }
@@ -1393,7 +1368,7 @@ extension Pool: @unsafe ProtobufCBacked {
 extension CreatePoolRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreatePoolRequest
   public static var typeName: String { "carillon.v1.CreatePoolRequest" }
-  public static var rules: MessageRules { MessageRules(247) }
+  public static var rules: MessageRules { MessageRules(246) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_pool_request()
   }
@@ -1437,7 +1412,7 @@ extension CreatePoolRequest: @unsafe ProtobufCBacked {
 extension GetPoolRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetPoolRequest
   public static var typeName: String { "carillon.v1.GetPoolRequest" }
-  public static var rules: MessageRules { MessageRules(248) }
+  public static var rules: MessageRules { MessageRules(247) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_pool_request()
   }
@@ -1476,7 +1451,7 @@ extension GetPoolRequest: @unsafe ProtobufCBacked {
 extension ListPoolsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListPoolsRequest
   public static var typeName: String { "carillon.v1.ListPoolsRequest" }
-  public static var rules: MessageRules { MessageRules(249) }
+  public static var rules: MessageRules { MessageRules(248) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_pools_request()
   }
@@ -1528,7 +1503,7 @@ extension ListPoolsRequest: @unsafe ProtobufCBacked {
 extension ListPoolsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListPoolsResponse
   public static var typeName: String { "carillon.v1.ListPoolsResponse" }
-  public static var rules: MessageRules { MessageRules(250) }
+  public static var rules: MessageRules { MessageRules(249) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_pools_response()
   }
@@ -1575,7 +1550,7 @@ extension ListPoolsResponse: @unsafe ProtobufCBacked {
 extension UpdatePoolRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdatePoolRequest
   public static var typeName: String { "carillon.v1.UpdatePoolRequest" }
-  public static var rules: MessageRules { MessageRules(251) }
+  public static var rules: MessageRules { MessageRules(250) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_pool_request()
   }
@@ -1627,7 +1602,7 @@ extension UpdatePoolRequest: @unsafe ProtobufCBacked {
 extension DeletePoolRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeletePoolRequest
   public static var typeName: String { "carillon.v1.DeletePoolRequest" }
-  public static var rules: MessageRules { MessageRules(252) }
+  public static var rules: MessageRules { MessageRules(251) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_pool_request()
   }
@@ -1672,7 +1647,7 @@ extension DeletePoolRequest: @unsafe ProtobufCBacked {
 extension HoldRecord: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__HoldRecord
   public static var typeName: String { "carillon.v1.HoldRecord" }
-  public static var rules: MessageRules { MessageRules(253) }
+  public static var rules: MessageRules { MessageRules(252) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__hold_record()
   }
@@ -1744,7 +1719,7 @@ extension HoldRecord: @unsafe ProtobufCBacked {
 extension ListHoldsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListHoldsRequest
   public static var typeName: String { "carillon.v1.ListHoldsRequest" }
-  public static var rules: MessageRules { MessageRules(254) }
+  public static var rules: MessageRules { MessageRules(253) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_holds_request()
   }
@@ -1791,7 +1766,7 @@ extension ListHoldsRequest: @unsafe ProtobufCBacked {
 extension ListHoldsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListHoldsResponse
   public static var typeName: String { "carillon.v1.ListHoldsResponse" }
-  public static var rules: MessageRules { MessageRules(255) }
+  public static var rules: MessageRules { MessageRules(254) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_holds_response()
   }
@@ -1838,7 +1813,7 @@ extension ListHoldsResponse: @unsafe ProtobufCBacked {
 extension ReleaseHoldRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseHoldRequest
   public static var typeName: String { "carillon.v1.ReleaseHoldRequest" }
-  public static var rules: MessageRules { MessageRules(256) }
+  public static var rules: MessageRules { MessageRules(255) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_hold_request()
   }
@@ -1877,7 +1852,7 @@ extension ReleaseHoldRequest: @unsafe ProtobufCBacked {
 extension FreezeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FreezeRequest
   public static var typeName: String { "carillon.v1.FreezeRequest" }
-  public static var rules: MessageRules { MessageRules(257) }
+  public static var rules: MessageRules { MessageRules(256) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__freeze_request()
   }
@@ -1935,7 +1910,7 @@ extension FreezeRequest: @unsafe ProtobufCBacked {
 extension FreezeRecord: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FreezeRecord
   public static var typeName: String { "carillon.v1.FreezeRecord" }
-  public static var rules: MessageRules { MessageRules(258) }
+  public static var rules: MessageRules { MessageRules(257) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__freeze_record()
   }
@@ -2008,7 +1983,7 @@ extension FreezeRecord: @unsafe ProtobufCBacked {
 extension UnfreezeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UnfreezeRequest
   public static var typeName: String { "carillon.v1.UnfreezeRequest" }
-  public static var rules: MessageRules { MessageRules(259) }
+  public static var rules: MessageRules { MessageRules(258) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__unfreeze_request()
   }
@@ -2050,7 +2025,7 @@ extension UnfreezeRequest: @unsafe ProtobufCBacked {
 extension ListFreezesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListFreezesRequest
   public static var typeName: String { "carillon.v1.ListFreezesRequest" }
-  public static var rules: MessageRules { MessageRules(260) }
+  public static var rules: MessageRules { MessageRules(259) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_freezes_request()
   }
@@ -2095,7 +2070,7 @@ extension ListFreezesRequest: @unsafe ProtobufCBacked {
 extension ListFreezesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListFreezesResponse
   public static var typeName: String { "carillon.v1.ListFreezesResponse" }
-  public static var rules: MessageRules { MessageRules(261) }
+  public static var rules: MessageRules { MessageRules(260) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_freezes_response()
   }

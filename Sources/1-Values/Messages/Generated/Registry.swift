@@ -518,7 +518,6 @@ public enum Registry {
     WorkResponse.Beat.self,
     WorkResponse.Cancel.self,
     WorkResponse.Drain.self,
-    WorkResponse.Redirect.self,
     WorkResponse.Result.self,
     WorkResponse.Results.self,
     Worker.self,

@@ -198,8 +198,6 @@ public struct Schedule: WireMessage {
   public var lastRunTime: Instant?
   /// Output only. The ID of the schedule's last execution.
   public var lastExecution: String = ""
-  /// Recording it would cost a write after every run. Call GetExecution with `last_execution` instead.
-  public var lastState: Execution.State = .unspecified
   /// Output only. The number of runs that the schedule has started.
   public var runs: UInt64 = 0
   /// Output only. The number of scheduled runs that were skipped.
@@ -212,12 +210,8 @@ public struct Schedule: WireMessage {
   public var skippedTimes: [Instant] = []
   /// Output only. The number of upcoming runs that SkipDueTimes has marked to be skipped.
   public var skipNext: UInt32 = 0
-  /// Use PreviewSchedule, which describes the expression in plain words.
-  public var words: String = ""
   /// Output only. Whether the leader has yet to compute the next scheduled time.
   public var toBeComputed: Bool = false
-  /// Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.
-  public var lastSuccessTime: Instant?
   /// Output only. Human-readable warnings about the schedule or the request.
   public var warnings: [String] = []
   /// Output only. The number of the schedule's executions that have not ended.
@@ -228,7 +222,7 @@ public struct Schedule: WireMessage {
   /// requesters of its runs. Authors are recorded only while access control is enabled.
   public var authors: [String] = []
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, job: String = "", timing: Timing? = nil, zone: String = "", enabled: Bool? = nil, overlap: Schedule.Overlap = .unspecified, catchUp: Schedule.CatchUp = .unspecified, payload: Bytes = [], contentType: String = "", description: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", startTime: Instant? = nil, endTime: Instant? = nil, maxRuns: UInt64 = 0, exclusions: [ExclusionWindow] = [], calendars: [String] = [], jitter: TimeSpan? = nil, spread: TimeSpan? = nil, bufferLimit: UInt32 = 0, catchUpWindow: TimeSpan? = nil, catchUpLimit: UInt32 = 0, lateness: TimeSpan? = nil, pauseOnFailure: Bool = false, queue: String = "", priority: UInt32 = 0, pause: Pause? = nil, nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastExecution: String = "", lastState: Execution.State = .unspecified, runs: UInt64 = 0, skips: UInt64 = 0, missed: UInt64 = 0, buffered: UInt32 = 0, skippedTimes: [Instant] = [], skipNext: UInt32 = 0, words: String = "", toBeComputed: Bool = false, lastSuccessTime: Instant? = nil, warnings: [String] = [], liveExecutions: UInt32 = 0, nextRunSkipped: Bool = false, authors: [String] = []) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, job: String = "", timing: Timing? = nil, zone: String = "", enabled: Bool? = nil, overlap: Schedule.Overlap = .unspecified, catchUp: Schedule.CatchUp = .unspecified, payload: Bytes = [], contentType: String = "", description: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", startTime: Instant? = nil, endTime: Instant? = nil, maxRuns: UInt64 = 0, exclusions: [ExclusionWindow] = [], calendars: [String] = [], jitter: TimeSpan? = nil, spread: TimeSpan? = nil, bufferLimit: UInt32 = 0, catchUpWindow: TimeSpan? = nil, catchUpLimit: UInt32 = 0, lateness: TimeSpan? = nil, pauseOnFailure: Bool = false, queue: String = "", priority: UInt32 = 0, pause: Pause? = nil, nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastExecution: String = "", runs: UInt64 = 0, skips: UInt64 = 0, missed: UInt64 = 0, buffered: UInt32 = 0, skippedTimes: [Instant] = [], skipNext: UInt32 = 0, toBeComputed: Bool = false, warnings: [String] = [], liveExecutions: UInt32 = 0, nextRunSkipped: Bool = false, authors: [String] = []) {
     self.name = name
     self.id = id
     self.version = version
@@ -262,16 +256,13 @@ public struct Schedule: WireMessage {
     self.nextRunTime = nextRunTime
     self.lastRunTime = lastRunTime
     self.lastExecution = lastExecution
-    self.lastState = lastState
     self.runs = runs
     self.skips = skips
     self.missed = missed
     self.buffered = buffered
     self.skippedTimes = skippedTimes
     self.skipNext = skipNext
-    self.words = words
     self.toBeComputed = toBeComputed
-    self.lastSuccessTime = lastSuccessTime
     self.warnings = warnings
     self.liveExecutions = liveExecutions
     self.nextRunSkipped = nextRunSkipped
@@ -603,7 +594,6 @@ public struct ForecastRequest: WireMessage {
 public struct ForecastResponse: WireMessage {
   /// Whether an execution will be created for a scheduled run, unless the run is `skipped`.
   public enum Outlook: WireEnum {
-    /// The node's release is older than 0.4.0.
     case unspecified
     /// The run is expected, although it may have to wait.
     case expected
@@ -1090,7 +1080,7 @@ public struct DeleteCalendarRequest: WireMessage {
 extension Schedule: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Schedule
   public static var typeName: String { "carillon.v1.Schedule" }
-  public static var rules: MessageRules { MessageRules(145) }
+  public static var rules: MessageRules { MessageRules(93) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__schedule()
   }
@@ -1160,7 +1150,6 @@ extension Schedule: @unsafe ProtobufCBacked {
     if unsafe c.pointee.next_run_time != nil { self.nextRunTime = try unsafe Reading.instant(c.pointee.next_run_time, "next_run_time") }
     if unsafe c.pointee.last_run_time != nil { self.lastRunTime = try unsafe Reading.instant(c.pointee.last_run_time, "last_run_time") }
     if unsafe c.pointee.last_execution.len > 0 { self.lastExecution = try unsafe Reading.text(c.pointee.last_execution, "last_execution") }
-    self.lastState = Execution.State(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.last_state.rawValue))
     self.runs = unsafe c.pointee.runs
     self.skips = unsafe c.pointee.skips
     self.missed = unsafe c.pointee.missed
@@ -1169,9 +1158,7 @@ extension Schedule: @unsafe ProtobufCBacked {
       self.skippedTimes = try unsafe Reading.instants(c.pointee.n_skipped_times, c.pointee.skipped_times, "skipped_times")
     }
     self.skipNext = unsafe c.pointee.skip_next
-    if unsafe c.pointee.words.len > 0 { self.words = try unsafe Reading.text(c.pointee.words, "words") }
     self.toBeComputed = unsafe c.pointee.to_be_computed != 0
-    if unsafe c.pointee.last_success_time != nil { self.lastSuccessTime = try unsafe Reading.instant(c.pointee.last_success_time, "last_success_time") }
     if unsafe c.pointee.n_warnings > 0 {
       self.warnings = try unsafe Reading.texts(c.pointee.n_warnings, c.pointee.warnings, "warnings")
     }
@@ -1288,7 +1275,6 @@ extension Schedule: @unsafe ProtobufCBacked {
     if !lastExecution.isEmpty {
       unsafe c.pointee.last_execution = Writing.bytes(lastExecution)
     }
-    unsafe c.pointee.last_state = .init(rawValue: .init(truncatingIfNeeded: lastState.rawValue))
     unsafe c.pointee.runs = runs
     unsafe c.pointee.skips = skips
     unsafe c.pointee.missed = missed
@@ -1298,13 +1284,7 @@ extension Schedule: @unsafe ProtobufCBacked {
       unsafe c.pointee.skipped_times = Writing.instants(skippedTimes)
     }
     unsafe c.pointee.skip_next = skipNext
-    if !words.isEmpty {
-      unsafe c.pointee.words = Writing.bytes(words)
-    }
     unsafe c.pointee.to_be_computed = toBeComputed ? 1 : 0
-    if let lastSuccessTime {
-      unsafe c.pointee.last_success_time = Writing.instant(lastSuccessTime)
-    }
     if !warnings.isEmpty {
       unsafe c.pointee.n_warnings = warnings.count
       unsafe c.pointee.warnings = Writing.all(warnings)
@@ -1361,16 +1341,13 @@ extension Schedule: @unsafe ProtobufCBacked {
     writer.field("nextRunTime", nextRunTime)
     writer.field("lastRunTime", lastRunTime)
     writer.field("lastExecution", lastExecution)
-    writer.field("lastState", lastState)
     writer.field("runs", runs)
     writer.field("skips", skips)
     writer.field("missed", missed)
     writer.field("buffered", buffered)
     writer.field("skippedTimes", skippedTimes)
     writer.field("skipNext", skipNext)
-    writer.field("words", words)
     writer.field("toBeComputed", toBeComputed)
-    writer.field("lastSuccessTime", lastSuccessTime)
     writer.field("warnings", warnings)
     writer.field("liveExecutions", liveExecutions)
     writer.field("nextRunSkipped", nextRunSkipped)
@@ -1382,7 +1359,7 @@ extension Schedule: @unsafe ProtobufCBacked {
 extension Interval: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Interval
   public static var typeName: String { "carillon.v1.Interval" }
-  public static var rules: MessageRules { MessageRules(146) }
+  public static var rules: MessageRules { MessageRules(94) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__interval()
   }
@@ -1427,7 +1404,7 @@ extension Interval: @unsafe ProtobufCBacked {
 extension Pause: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Pause
   public static var typeName: String { "carillon.v1.Pause" }
-  public static var rules: MessageRules { MessageRules(147) }
+  public static var rules: MessageRules { MessageRules(95) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__pause()
   }
@@ -1484,7 +1461,7 @@ extension Pause: @unsafe ProtobufCBacked {
 extension CreateScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateScheduleRequest
   public static var typeName: String { "carillon.v1.CreateScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(148) }
+  public static var rules: MessageRules { MessageRules(96) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_schedule_request()
   }
@@ -1528,7 +1505,7 @@ extension CreateScheduleRequest: @unsafe ProtobufCBacked {
 extension GetScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetScheduleRequest
   public static var typeName: String { "carillon.v1.GetScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(149) }
+  public static var rules: MessageRules { MessageRules(97) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_schedule_request()
   }
@@ -1567,7 +1544,7 @@ extension GetScheduleRequest: @unsafe ProtobufCBacked {
 extension ListSchedulesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSchedulesRequest
   public static var typeName: String { "carillon.v1.ListSchedulesRequest" }
-  public static var rules: MessageRules { MessageRules(150) }
+  public static var rules: MessageRules { MessageRules(98) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_schedules_request()
   }
@@ -1624,7 +1601,7 @@ extension ListSchedulesRequest: @unsafe ProtobufCBacked {
 extension ListSchedulesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSchedulesResponse
   public static var typeName: String { "carillon.v1.ListSchedulesResponse" }
-  public static var rules: MessageRules { MessageRules(151) }
+  public static var rules: MessageRules { MessageRules(99) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_schedules_response()
   }
@@ -1686,7 +1663,7 @@ extension ListSchedulesResponse: @unsafe ProtobufCBacked {
 extension UpdateScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateScheduleRequest
   public static var typeName: String { "carillon.v1.UpdateScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(152) }
+  public static var rules: MessageRules { MessageRules(100) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_schedule_request()
   }
@@ -1738,7 +1715,7 @@ extension UpdateScheduleRequest: @unsafe ProtobufCBacked {
 extension DeleteScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteScheduleRequest
   public static var typeName: String { "carillon.v1.DeleteScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(153) }
+  public static var rules: MessageRules { MessageRules(101) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_schedule_request()
   }
@@ -1783,7 +1760,7 @@ extension DeleteScheduleRequest: @unsafe ProtobufCBacked {
 extension PauseScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PauseScheduleRequest
   public static var typeName: String { "carillon.v1.PauseScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(154) }
+  public static var rules: MessageRules { MessageRules(102) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__pause_schedule_request()
   }
@@ -1835,7 +1812,7 @@ extension PauseScheduleRequest: @unsafe ProtobufCBacked {
 extension ResumeScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResumeScheduleRequest
   public static var typeName: String { "carillon.v1.ResumeScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(155) }
+  public static var rules: MessageRules { MessageRules(103) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resume_schedule_request()
   }
@@ -1874,7 +1851,7 @@ extension ResumeScheduleRequest: @unsafe ProtobufCBacked {
 extension TriggerScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TriggerScheduleRequest
   public static var typeName: String { "carillon.v1.TriggerScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(156) }
+  public static var rules: MessageRules { MessageRules(104) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trigger_schedule_request()
   }
@@ -1926,7 +1903,7 @@ extension TriggerScheduleRequest: @unsafe ProtobufCBacked {
 extension TriggerScheduleResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TriggerScheduleResponse
   public static var typeName: String { "carillon.v1.TriggerScheduleResponse" }
-  public static var rules: MessageRules { MessageRules(157) }
+  public static var rules: MessageRules { MessageRules(105) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trigger_schedule_response()
   }
@@ -1973,7 +1950,7 @@ extension TriggerScheduleResponse: @unsafe ProtobufCBacked {
 extension SkipDueTimesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SkipDueTimesRequest
   public static var typeName: String { "carillon.v1.SkipDueTimesRequest" }
-  public static var rules: MessageRules { MessageRules(158) }
+  public static var rules: MessageRules { MessageRules(106) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__skip_due_times_request()
   }
@@ -2026,7 +2003,7 @@ extension SkipDueTimesRequest: @unsafe ProtobufCBacked {
 extension ForecastRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ForecastRequest
   public static var typeName: String { "carillon.v1.ForecastRequest" }
-  public static var rules: MessageRules { MessageRules(159) }
+  public static var rules: MessageRules { MessageRules(107) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__forecast_request()
   }
@@ -2080,7 +2057,7 @@ extension ForecastRequest: @unsafe ProtobufCBacked {
 extension ForecastResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ForecastResponse
   public static var typeName: String { "carillon.v1.ForecastResponse" }
-  public static var rules: MessageRules { MessageRules(160) }
+  public static var rules: MessageRules { MessageRules(108) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__forecast_response()
   }
@@ -2127,7 +2104,7 @@ extension ForecastResponse: @unsafe ProtobufCBacked {
 extension ForecastResponse.Item: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ForecastResponse__Item
   public static var typeName: String { "carillon.v1.ForecastResponse.Item" }
-  public static var rules: MessageRules { MessageRules(161) }
+  public static var rules: MessageRules { MessageRules(109) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__forecast_response__item()
   }
@@ -2197,7 +2174,7 @@ extension ForecastResponse.Item: @unsafe ProtobufCBacked {
 extension BackfillScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__BackfillScheduleRequest
   public static var typeName: String { "carillon.v1.BackfillScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(162) }
+  public static var rules: MessageRules { MessageRules(110) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__backfill_schedule_request()
   }
@@ -2264,7 +2241,7 @@ extension BackfillScheduleRequest: @unsafe ProtobufCBacked {
 extension PreviewScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PreviewScheduleRequest
   public static var typeName: String { "carillon.v1.PreviewScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(163) }
+  public static var rules: MessageRules { MessageRules(111) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__preview_schedule_request()
   }
@@ -2318,7 +2295,7 @@ extension PreviewScheduleRequest: @unsafe ProtobufCBacked {
 extension PreviewScheduleResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PreviewScheduleResponse
   public static var typeName: String { "carillon.v1.PreviewScheduleResponse" }
-  public static var rules: MessageRules { MessageRules(164) }
+  public static var rules: MessageRules { MessageRules(112) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__preview_schedule_response()
   }
@@ -2376,7 +2353,7 @@ extension PreviewScheduleResponse: @unsafe ProtobufCBacked {
 extension PreviewScheduleResponse.Item: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PreviewScheduleResponse__Item
   public static var typeName: String { "carillon.v1.PreviewScheduleResponse.Item" }
-  public static var rules: MessageRules { MessageRules(165) }
+  public static var rules: MessageRules { MessageRules(113) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__preview_schedule_response__item()
   }
@@ -2430,7 +2407,7 @@ extension PreviewScheduleResponse.Item: @unsafe ProtobufCBacked {
 extension Skip: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Skip
   public static var typeName: String { "carillon.v1.Skip" }
-  public static var rules: MessageRules { MessageRules(166) }
+  public static var rules: MessageRules { MessageRules(114) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__skip()
   }
@@ -2502,7 +2479,7 @@ extension Skip: @unsafe ProtobufCBacked {
 extension ListSkipsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSkipsRequest
   public static var typeName: String { "carillon.v1.ListSkipsRequest" }
-  public static var rules: MessageRules { MessageRules(167) }
+  public static var rules: MessageRules { MessageRules(115) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_skips_request()
   }
@@ -2559,7 +2536,7 @@ extension ListSkipsRequest: @unsafe ProtobufCBacked {
 extension ListSkipsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSkipsResponse
   public static var typeName: String { "carillon.v1.ListSkipsResponse" }
-  public static var rules: MessageRules { MessageRules(168) }
+  public static var rules: MessageRules { MessageRules(116) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_skips_response()
   }
@@ -2606,7 +2583,7 @@ extension ListSkipsResponse: @unsafe ProtobufCBacked {
 extension Calendar: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Calendar
   public static var typeName: String { "carillon.v1.Calendar" }
-  public static var rules: MessageRules { MessageRules(169) }
+  public static var rules: MessageRules { MessageRules(117) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__calendar()
   }
@@ -2714,7 +2691,7 @@ extension Calendar: @unsafe ProtobufCBacked {
 extension CreateCalendarRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateCalendarRequest
   public static var typeName: String { "carillon.v1.CreateCalendarRequest" }
-  public static var rules: MessageRules { MessageRules(170) }
+  public static var rules: MessageRules { MessageRules(118) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_calendar_request()
   }
@@ -2758,7 +2735,7 @@ extension CreateCalendarRequest: @unsafe ProtobufCBacked {
 extension GetCalendarRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetCalendarRequest
   public static var typeName: String { "carillon.v1.GetCalendarRequest" }
-  public static var rules: MessageRules { MessageRules(171) }
+  public static var rules: MessageRules { MessageRules(119) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_calendar_request()
   }
@@ -2797,7 +2774,7 @@ extension GetCalendarRequest: @unsafe ProtobufCBacked {
 extension ListCalendarsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListCalendarsRequest
   public static var typeName: String { "carillon.v1.ListCalendarsRequest" }
-  public static var rules: MessageRules { MessageRules(172) }
+  public static var rules: MessageRules { MessageRules(120) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_calendars_request()
   }
@@ -2849,7 +2826,7 @@ extension ListCalendarsRequest: @unsafe ProtobufCBacked {
 extension ListCalendarsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListCalendarsResponse
   public static var typeName: String { "carillon.v1.ListCalendarsResponse" }
-  public static var rules: MessageRules { MessageRules(173) }
+  public static var rules: MessageRules { MessageRules(121) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_calendars_response()
   }
@@ -2896,7 +2873,7 @@ extension ListCalendarsResponse: @unsafe ProtobufCBacked {
 extension UpdateCalendarRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateCalendarRequest
   public static var typeName: String { "carillon.v1.UpdateCalendarRequest" }
-  public static var rules: MessageRules { MessageRules(174) }
+  public static var rules: MessageRules { MessageRules(122) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_calendar_request()
   }
@@ -2948,7 +2925,7 @@ extension UpdateCalendarRequest: @unsafe ProtobufCBacked {
 extension DeleteCalendarRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteCalendarRequest
   public static var typeName: String { "carillon.v1.DeleteCalendarRequest" }
-  public static var rules: MessageRules { MessageRules(175) }
+  public static var rules: MessageRules { MessageRules(123) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_calendar_request()
   }

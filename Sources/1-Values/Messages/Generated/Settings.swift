@@ -19,14 +19,6 @@ public struct Settings: WireMessage {
   public var resultBytes: UInt64 = 0
   /// The maximum size of an event's payload in bytes, at most 1 MiB. The default is 256 KiB.
   public var eventBytes: UInt64 = 0
-  /// The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.
-  public var batchItems: UInt32 = 0
-  /// The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.
-  public var batchBytes: UInt64 = 0
-  /// A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.
-  public var labels: UInt32 = 0
-  /// A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.
-  public var labelValueBytes: UInt32 = 0
   /// The maximum number of idempotency keys that are stored. The default is 64,000,000. A cluster that
   /// was created before release 0.4.0 keeps its earlier limit until this setting is changed or reset.
   public var idempotencyKeys: UInt64 = 0
@@ -59,8 +51,6 @@ public struct Settings: WireMessage {
   /// The time between SIGTERM and SIGKILL for jobs that do not set their own, at most 10 minutes. The
   /// default is 5 seconds.
   public var killGrace: TimeSpan?
-  /// This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.
-  public var attemptTimeout: TimeSpan?
   /// The `lateness` of new schedules that do not set their own. The default is 60 seconds.
   public var lateness: TimeSpan?
   /// The `catch_up_window` of new schedules that do not set their own. The default is 24 hours.
@@ -74,35 +64,14 @@ public struct Settings: WireMessage {
   private var retentionBox: Box<Retention>?
   /// How long events are kept, unless their type has its own rule. The default is 7 days.
   public var eventRetention: Retention.Rule?
-  /// Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or
-  /// set `logs` on a job.
-  public var logBudgetBytesPerSecond: UInt64 = 0
-  /// Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or
-  /// set `logs` on a job.
-  public var logBudgetPercent: UInt32 = 0
-  /// The maximum size of a bundle is fixed, because every node and worker stores it. Install large files
-  /// on the hosts instead.
-  public var bundleBytes: UInt64 = 0
   /// The maximum number of jobs. The default is 100,000.
   public var jobs: UInt32 = 0
-  /// Use `queue_depth`, or set `depth_limit` on a queue.
-  public var liveExecutions: UInt64 = 0
-  /// An event can always start up to 16 listeners. Use consumers if you need more.
-  public var listenersPerEvent: UInt32 = 0
-  /// This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.
-  public var lostLimit: UInt32 = 0
-  /// Use `retention`.
-  public var historyAge: TimeSpan?
-  /// Use `retention`.
-  public var historyCount: UInt64 = 0
   /// How long audit events are kept, at least one hour. The default is 90 days.
   public var auditAge: TimeSpan?
   /// At most 32 regular expressions for text that workers mask in the logs of all jobs.
   public var redactionRules: [String] = []
   /// If true, only events that have an event type can be published.
   public var eventsMustBeDeclared: Bool = false
-  /// Scheduled times would depend on which node is the leader. Call UpdateZones instead.
-  public var followSystemZones: Bool = false
   /// Output only. Human-readable warnings about the request.
   public var warnings: [String] = []
   /// If true, workers mask common secrets only for jobs that set `masking.defaults`.
@@ -122,17 +91,13 @@ public struct Settings: WireMessage {
   }
   private var logBucketBox: Box<LogBucket>?
 
-  public init(version: UInt64 = 0, updateTime: Instant? = nil, author: String = "", payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, eventBytes: UInt64 = 0, batchItems: UInt32 = 0, batchBytes: UInt64 = 0, labels: UInt32 = 0, labelValueBytes: UInt32 = 0, idempotencyKeys: UInt64 = 0, idempotencyAge: TimeSpan? = nil, queueDepth: UInt64 = 0, logBytesPerAttempt: UInt64 = 0, flowDepth: UInt32 = 0, flowWidth: UInt32 = 0, chainDepth: UInt32 = 0, chainBudget: UInt32 = 0, sessions: UInt32 = 0, schedules: UInt32 = 0, consumers: UInt32 = 0, sessionTtl: TimeSpan? = nil, killGrace: TimeSpan? = nil, attemptTimeout: TimeSpan? = nil, lateness: TimeSpan? = nil, catchUpWindow: TimeSpan? = nil, retention: Retention? = nil, eventRetention: Retention.Rule? = nil, logBudgetBytesPerSecond: UInt64 = 0, logBudgetPercent: UInt32 = 0, bundleBytes: UInt64 = 0, jobs: UInt32 = 0, liveExecutions: UInt64 = 0, listenersPerEvent: UInt32 = 0, lostLimit: UInt32 = 0, historyAge: TimeSpan? = nil, historyCount: UInt64 = 0, auditAge: TimeSpan? = nil, redactionRules: [String] = [], eventsMustBeDeclared: Bool = false, followSystemZones: Bool = false, warnings: [String] = [], noDefaultMasking: Bool = false, confineRoles: Bool = false, scheduledDeadLetters: UInt32 = 0, logBucket: LogBucket? = nil) {
+  public init(version: UInt64 = 0, updateTime: Instant? = nil, author: String = "", payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, eventBytes: UInt64 = 0, idempotencyKeys: UInt64 = 0, idempotencyAge: TimeSpan? = nil, queueDepth: UInt64 = 0, logBytesPerAttempt: UInt64 = 0, flowDepth: UInt32 = 0, flowWidth: UInt32 = 0, chainDepth: UInt32 = 0, chainBudget: UInt32 = 0, sessions: UInt32 = 0, schedules: UInt32 = 0, consumers: UInt32 = 0, sessionTtl: TimeSpan? = nil, killGrace: TimeSpan? = nil, lateness: TimeSpan? = nil, catchUpWindow: TimeSpan? = nil, retention: Retention? = nil, eventRetention: Retention.Rule? = nil, jobs: UInt32 = 0, auditAge: TimeSpan? = nil, redactionRules: [String] = [], eventsMustBeDeclared: Bool = false, warnings: [String] = [], noDefaultMasking: Bool = false, confineRoles: Bool = false, scheduledDeadLetters: UInt32 = 0, logBucket: LogBucket? = nil) {
     self.version = version
     self.updateTime = updateTime
     self.author = author
     self.payloadBytes = payloadBytes
     self.resultBytes = resultBytes
     self.eventBytes = eventBytes
-    self.batchItems = batchItems
-    self.batchBytes = batchBytes
-    self.labels = labels
-    self.labelValueBytes = labelValueBytes
     self.idempotencyKeys = idempotencyKeys
     self.idempotencyAge = idempotencyAge
     self.queueDepth = queueDepth
@@ -146,23 +111,13 @@ public struct Settings: WireMessage {
     self.consumers = consumers
     self.sessionTtl = sessionTtl
     self.killGrace = killGrace
-    self.attemptTimeout = attemptTimeout
     self.lateness = lateness
     self.catchUpWindow = catchUpWindow
     self.eventRetention = eventRetention
-    self.logBudgetBytesPerSecond = logBudgetBytesPerSecond
-    self.logBudgetPercent = logBudgetPercent
-    self.bundleBytes = bundleBytes
     self.jobs = jobs
-    self.liveExecutions = liveExecutions
-    self.listenersPerEvent = listenersPerEvent
-    self.lostLimit = lostLimit
-    self.historyAge = historyAge
-    self.historyCount = historyCount
     self.auditAge = auditAge
     self.redactionRules = redactionRules
     self.eventsMustBeDeclared = eventsMustBeDeclared
-    self.followSystemZones = followSystemZones
     self.warnings = warnings
     self.noDefaultMasking = noDefaultMasking
     self.confineRoles = confineRoles
@@ -257,7 +212,7 @@ public struct ListSettingsHistoryResponse: WireMessage {
 extension Settings: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Settings
   public static var typeName: String { "carillon.v1.Settings" }
-  public static var rules: MessageRules { MessageRules(480) }
+  public static var rules: MessageRules { MessageRules(479) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__settings()
   }
@@ -281,10 +236,6 @@ extension Settings: @unsafe ProtobufCBacked {
     self.payloadBytes = unsafe c.pointee.payload_bytes
     self.resultBytes = unsafe c.pointee.result_bytes
     self.eventBytes = unsafe c.pointee.event_bytes
-    self.batchItems = unsafe c.pointee.batch_items
-    self.batchBytes = unsafe c.pointee.batch_bytes
-    self.labels = unsafe c.pointee.labels
-    self.labelValueBytes = unsafe c.pointee.label_value_bytes
     self.idempotencyKeys = unsafe c.pointee.idempotency_keys
     if unsafe c.pointee.idempotency_age != nil { self.idempotencyAge = try unsafe Reading.timeout(c.pointee.idempotency_age, "idempotency_age") }
     self.queueDepth = unsafe c.pointee.queue_depth
@@ -298,7 +249,6 @@ extension Settings: @unsafe ProtobufCBacked {
     self.consumers = unsafe c.pointee.consumers
     if unsafe c.pointee.session_ttl != nil { self.sessionTtl = try unsafe Reading.timeout(c.pointee.session_ttl, "session_ttl") }
     if unsafe c.pointee.kill_grace != nil { self.killGrace = try unsafe Reading.timeout(c.pointee.kill_grace, "kill_grace") }
-    if unsafe c.pointee.attempt_timeout != nil { self.attemptTimeout = try unsafe Reading.timeout(c.pointee.attempt_timeout, "attempt_timeout") }
     if unsafe c.pointee.lateness != nil { self.lateness = try unsafe Reading.timeout(c.pointee.lateness, "lateness") }
     if unsafe c.pointee.catch_up_window != nil { self.catchUpWindow = try unsafe Reading.timeout(c.pointee.catch_up_window, "catch_up_window") }
     if unsafe c.pointee.retention != nil {
@@ -307,21 +257,12 @@ extension Settings: @unsafe ProtobufCBacked {
     if unsafe c.pointee.event_retention != nil {
       self.eventRetention = try unsafe Reading.message(c.pointee.event_retention, "event_retention")
     }
-    self.logBudgetBytesPerSecond = unsafe c.pointee.log_budget_bytes_per_second
-    self.logBudgetPercent = unsafe c.pointee.log_budget_percent
-    self.bundleBytes = unsafe c.pointee.bundle_bytes
     self.jobs = unsafe c.pointee.jobs
-    self.liveExecutions = unsafe c.pointee.live_executions
-    self.listenersPerEvent = unsafe c.pointee.listeners_per_event
-    self.lostLimit = unsafe c.pointee.lost_limit
-    if unsafe c.pointee.history_age != nil { self.historyAge = try unsafe Reading.timeout(c.pointee.history_age, "history_age") }
-    self.historyCount = unsafe c.pointee.history_count
     if unsafe c.pointee.audit_age != nil { self.auditAge = try unsafe Reading.timeout(c.pointee.audit_age, "audit_age") }
     if unsafe c.pointee.n_redaction_rules > 0 {
       self.redactionRules = try unsafe Reading.texts(c.pointee.n_redaction_rules, c.pointee.redaction_rules, "redaction_rules")
     }
     self.eventsMustBeDeclared = unsafe c.pointee.events_must_be_declared != 0
-    self.followSystemZones = unsafe c.pointee.follow_system_zones != 0
     if unsafe c.pointee.n_warnings > 0 {
       self.warnings = try unsafe Reading.texts(c.pointee.n_warnings, c.pointee.warnings, "warnings")
     }
@@ -346,10 +287,6 @@ extension Settings: @unsafe ProtobufCBacked {
     unsafe c.pointee.payload_bytes = payloadBytes
     unsafe c.pointee.result_bytes = resultBytes
     unsafe c.pointee.event_bytes = eventBytes
-    unsafe c.pointee.batch_items = batchItems
-    unsafe c.pointee.batch_bytes = batchBytes
-    unsafe c.pointee.labels = labels
-    unsafe c.pointee.label_value_bytes = labelValueBytes
     unsafe c.pointee.idempotency_keys = idempotencyKeys
     if let idempotencyAge {
       unsafe c.pointee.idempotency_age = Writing.timeout(idempotencyAge)
@@ -369,9 +306,6 @@ extension Settings: @unsafe ProtobufCBacked {
     if let killGrace {
       unsafe c.pointee.kill_grace = Writing.timeout(killGrace)
     }
-    if let attemptTimeout {
-      unsafe c.pointee.attempt_timeout = Writing.timeout(attemptTimeout)
-    }
     if let lateness {
       unsafe c.pointee.lateness = Writing.timeout(lateness)
     }
@@ -384,17 +318,7 @@ extension Settings: @unsafe ProtobufCBacked {
     if let eventRetention {
       unsafe c.pointee.event_retention = Writing.message(eventRetention)
     }
-    unsafe c.pointee.log_budget_bytes_per_second = logBudgetBytesPerSecond
-    unsafe c.pointee.log_budget_percent = logBudgetPercent
-    unsafe c.pointee.bundle_bytes = bundleBytes
     unsafe c.pointee.jobs = jobs
-    unsafe c.pointee.live_executions = liveExecutions
-    unsafe c.pointee.listeners_per_event = listenersPerEvent
-    unsafe c.pointee.lost_limit = lostLimit
-    if let historyAge {
-      unsafe c.pointee.history_age = Writing.timeout(historyAge)
-    }
-    unsafe c.pointee.history_count = historyCount
     if let auditAge {
       unsafe c.pointee.audit_age = Writing.timeout(auditAge)
     }
@@ -403,7 +327,6 @@ extension Settings: @unsafe ProtobufCBacked {
       unsafe c.pointee.redaction_rules = Writing.all(redactionRules)
     }
     unsafe c.pointee.events_must_be_declared = eventsMustBeDeclared ? 1 : 0
-    unsafe c.pointee.follow_system_zones = followSystemZones ? 1 : 0
     if !warnings.isEmpty {
       unsafe c.pointee.n_warnings = warnings.count
       unsafe c.pointee.warnings = Writing.all(warnings)
@@ -424,10 +347,6 @@ extension Settings: @unsafe ProtobufCBacked {
     writer.field("payloadBytes", payloadBytes)
     writer.field("resultBytes", resultBytes)
     writer.field("eventBytes", eventBytes)
-    writer.field("batchItems", batchItems)
-    writer.field("batchBytes", batchBytes)
-    writer.field("labels", labels)
-    writer.field("labelValueBytes", labelValueBytes)
     writer.field("idempotencyKeys", idempotencyKeys)
     writer.field("idempotencyAge", idempotencyAge)
     writer.field("queueDepth", queueDepth)
@@ -441,24 +360,14 @@ extension Settings: @unsafe ProtobufCBacked {
     writer.field("consumers", consumers)
     writer.field("sessionTtl", sessionTtl)
     writer.field("killGrace", killGrace)
-    writer.field("attemptTimeout", attemptTimeout)
     writer.field("lateness", lateness)
     writer.field("catchUpWindow", catchUpWindow)
     writer.field("retention", retention)
     writer.field("eventRetention", eventRetention)
-    writer.field("logBudgetBytesPerSecond", logBudgetBytesPerSecond)
-    writer.field("logBudgetPercent", logBudgetPercent)
-    writer.field("bundleBytes", bundleBytes)
     writer.field("jobs", jobs)
-    writer.field("liveExecutions", liveExecutions)
-    writer.field("listenersPerEvent", listenersPerEvent)
-    writer.field("lostLimit", lostLimit)
-    writer.field("historyAge", historyAge)
-    writer.field("historyCount", historyCount)
     writer.field("auditAge", auditAge)
     writer.field("redactionRules", redactionRules)
     writer.field("eventsMustBeDeclared", eventsMustBeDeclared)
-    writer.field("followSystemZones", followSystemZones)
     writer.field("warnings", warnings)
     writer.field("noDefaultMasking", noDefaultMasking)
     writer.field("confineRoles", confineRoles)
@@ -471,7 +380,7 @@ extension Settings: @unsafe ProtobufCBacked {
 extension LogBucket: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LogBucket
   public static var typeName: String { "carillon.v1.LogBucket" }
-  public static var rules: MessageRules { MessageRules(481) }
+  public static var rules: MessageRules { MessageRules(480) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_bucket()
   }
@@ -528,7 +437,7 @@ extension LogBucket: @unsafe ProtobufCBacked {
 extension GetSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetSettingsRequest
   public static var typeName: String { "carillon.v1.GetSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(482) }
+  public static var rules: MessageRules { MessageRules(481) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_settings_request()
   }
@@ -562,7 +471,7 @@ extension GetSettingsRequest: @unsafe ProtobufCBacked {
 extension UpdateSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateSettingsRequest
   public static var typeName: String { "carillon.v1.UpdateSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(483) }
+  public static var rules: MessageRules { MessageRules(482) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_settings_request()
   }
@@ -614,7 +523,7 @@ extension UpdateSettingsRequest: @unsafe ProtobufCBacked {
 extension ListSettingsHistoryRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSettingsHistoryRequest
   public static var typeName: String { "carillon.v1.ListSettingsHistoryRequest" }
-  public static var rules: MessageRules { MessageRules(484) }
+  public static var rules: MessageRules { MessageRules(483) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_settings_history_request()
   }
@@ -656,7 +565,7 @@ extension ListSettingsHistoryRequest: @unsafe ProtobufCBacked {
 extension ListSettingsHistoryResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSettingsHistoryResponse
   public static var typeName: String { "carillon.v1.ListSettingsHistoryResponse" }
-  public static var rules: MessageRules { MessageRules(485) }
+  public static var rules: MessageRules { MessageRules(484) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_settings_history_response()
   }

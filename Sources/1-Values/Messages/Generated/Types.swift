@@ -42,7 +42,6 @@ public struct Count: WireMessage {
 public struct Warning: WireMessage {
   /// The kinds of warning.
   public enum Code: WireEnum {
-    /// The warning comes from a node whose release is older than 0.4.0.
     case unspecified
     /// A field is set but has no effect. The subject is the field's path.
     case fieldWithoutEffect
@@ -141,10 +140,9 @@ public struct Warning: WireMessage {
     case slowSyncs
     /// The job belongs to an owner, whose next apply or sync undoes this change.
     case undoneBySync
-    /// A job without an edition relies on a default that edition 2027 has changed. The subject is the key
-    /// that settles it.
+    /// The job relies on a default that has changed. The subject is the key that settles it.
     case riskyDefault
-    /// The change removes the job's edition. The subject is that edition.
+    /// The change gives the job the earlier defaults.
     case editionRemoved
     /// A run would leave out hosts that the job's selector matches. The subjects are the first of them.
     case hostsOmitted
@@ -175,6 +173,9 @@ public struct Warning: WireMessage {
     case otherSuccess
     /// The run that is repeated has lost an attempt, which may have done its work. The subject is that run.
     case outcomeUnknown
+    /// An upgrade of the cluster has changed what the job does. The job has this warning until its next
+    /// edit.
+    case changedByUpgrade
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -244,6 +245,7 @@ public struct Warning: WireMessage {
       case 116: self = .scheduleValuesDiffer
       case 117: self = .otherSuccess
       case 118: self = .outcomeUnknown
+      case 119: self = .changedByUpgrade
       default: self = .unrecognized(rawValue)
       }
     }
@@ -314,6 +316,7 @@ public struct Warning: WireMessage {
       case .scheduleValuesDiffer: 116
       case .otherSuccess: 117
       case .outcomeUnknown: 118
+      case .changedByUpgrade: 119
       case .unrecognized(let value): value
       }
     }
@@ -384,11 +387,12 @@ public struct Warning: WireMessage {
       case .scheduleValuesDiffer: "SCHEDULE_VALUES_DIFFER"
       case .otherSuccess: "OTHER_SUCCESS"
       case .outcomeUnknown: "OUTCOME_UNKNOWN"
+      case .changedByUpgrade: "CHANGED_BY_UPGRADE"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .schedulesNotRestored, .clockJumped, .clusterTimeAhead, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs, .undoneBySync, .riskyDefault, .editionRemoved, .hostsOmitted, .hostsDiffer, .rebootNotExpected, .teamSyncFailed, .stopUndone, .memberMoved, .workOrphaned, .runInProgress, .runOverlaps, .failureOpen, .laterSuccess, .scheduleValuesDiffer, .otherSuccess, .outcomeUnknown]
+    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .schedulesNotRestored, .clockJumped, .clusterTimeAhead, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs, .undoneBySync, .riskyDefault, .editionRemoved, .hostsOmitted, .hostsDiffer, .rebootNotExpected, .teamSyncFailed, .stopUndone, .memberMoved, .workOrphaned, .runInProgress, .runOverlaps, .failureOpen, .laterSuccess, .scheduleValuesDiffer, .otherSuccess, .outcomeUnknown, .changedByUpgrade]
   }
 
   /// The kind of warning.
@@ -1510,12 +1514,9 @@ public struct ExclusionWindow: WireMessage {
 public struct TraceContext: WireMessage {
   /// The value of the `traceparent` header.
   public var traceparent: String = ""
-  /// The cluster propagates only `traceparent`.
-  public var tracestate: String = ""
 
-  public init(traceparent: String = "", tracestate: String = "") {
+  public init(traceparent: String = "") {
     self.traceparent = traceparent
-    self.tracestate = tracestate
   }
 
   public init() {}
@@ -2958,7 +2959,6 @@ extension TraceContext: @unsafe ProtobufCBacked {
   @inline(never)
   mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.traceparent.len > 0 { self.traceparent = try unsafe Reading.text(c.pointee.traceparent, "traceparent") }
-    if unsafe c.pointee.tracestate.len > 0 { self.tracestate = try unsafe Reading.text(c.pointee.tracestate, "tracestate") }
   }
 
   @inline(never)
@@ -2967,15 +2967,11 @@ extension TraceContext: @unsafe ProtobufCBacked {
     if !traceparent.isEmpty {
       unsafe c.pointee.traceparent = Writing.bytes(traceparent)
     }
-    if !tracestate.isEmpty {
-      unsafe c.pointee.tracestate = Writing.bytes(tracestate)
-    }
   }
 
   public func write(to writer: inout JSONWriter) {
     writer.beginObject()
     writer.field("traceparent", traceparent)
-    writer.field("tracestate", tracestate)
     writer.endObject()
   }
 }

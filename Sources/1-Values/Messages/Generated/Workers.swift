@@ -311,31 +311,25 @@ public struct Welcome: WireMessage {
   public var stillHeld: [HeldLease] = []
   /// Always 1.
   public var epoch: UInt64 = 0
-  /// Send all requests that have no result again. None is applied twice.
-  public var lastAnswered: UInt64 = 0
   /// The default time between SIGTERM and SIGKILL.
   public var killGrace: TimeSpan?
   /// Whether the worker is being drained.
   public var draining: Bool = false
-  /// Use the results of log chunks to limit the rate of logs.
-  public var logBudgetBytes: UInt64 = 0
   /// The capabilities that the cluster has recorded for the session. It is absent during an upgrade,
   /// while the cluster does not record capabilities yet.
   public var capabilities: Capabilities?
   /// Human-readable warnings about the `Hello`.
   public var warnings: [String] = []
 
-  public init(session: String = "", ttl: TimeSpan? = nil, node: String = "", leader: String = "", stillHeld: [HeldLease] = [], epoch: UInt64 = 0, lastAnswered: UInt64 = 0, killGrace: TimeSpan? = nil, draining: Bool = false, logBudgetBytes: UInt64 = 0, capabilities: Capabilities? = nil, warnings: [String] = []) {
+  public init(session: String = "", ttl: TimeSpan? = nil, node: String = "", leader: String = "", stillHeld: [HeldLease] = [], epoch: UInt64 = 0, killGrace: TimeSpan? = nil, draining: Bool = false, capabilities: Capabilities? = nil, warnings: [String] = []) {
     self.session = session
     self.ttl = ttl
     self.node = node
     self.leader = leader
     self.stillHeld = stillHeld
     self.epoch = epoch
-    self.lastAnswered = lastAnswered
     self.killGrace = killGrace
     self.draining = draining
-    self.logBudgetBytes = logBudgetBytes
     self.capabilities = capabilities
     self.warnings = warnings
   }
@@ -408,8 +402,6 @@ public struct Lease: WireMessage {
   public var logs: LogPolicy?
   /// The ID of the event that started the execution, if the job is a listener.
   public var event: String = ""
-  /// Use the member `event` of the listener's payload.
-  public var eventName: String = ""
   /// The ID of the parent execution, if there is one.
   public var parent: String = ""
   /// The results of the execution's children and of the steps that it needs. The lease holds at most 100
@@ -462,7 +454,7 @@ public struct Lease: WireMessage {
   /// Whether the job has `await_work`, by its own choice or by default.
   public var awaitWork: Bool = false
 
-  public init(execution: String = "", token: UInt64 = 0, grant: UInt64 = 0, job: String = "", handler: String = "", payload: Bytes = [], contentType: String = "", attempt: UInt32 = 0, maxAttempts: UInt32 = 0, timeout: TimeSpan? = nil, bundle: String = "", module: String = "", jobVersion: UInt64 = 0, deadlineTime: Instant? = nil, due: DueTime? = nil, config: Bytes = [], secrets: [SecretReference] = [], resources: ResourceLimits? = nil, trace: TraceContext? = nil, queue: String = "", labels: [Label] = [], lastOutcome: Attempt.Outcome = .unspecified, lastError: String = "", killGrace: TimeSpan? = nil, progressTimeout: TimeSpan? = nil, origin: Execution.Origin = .unspecified, requeuedFrom: String = "", logs: LogPolicy? = nil, event: String = "", eventName: String = "", parent: String = "", children: [ChildResult] = [], handlerPath: String = "", schedule: String = "", correlation: String = "", withoutContact: TimeSpan? = nil, launch: Launch? = nil, masking: MaskingPolicy? = nil, childrenPageToken: String = "", step: String = "", host: String = "", item: Bytes = [], runOutcome: Execution.State = .unspecified, run: String = "", uncountedAttempts: UInt32 = 0, maxResultBytes: UInt64 = 0, startedBy: String = "", startedByName: String = "", maxOverrun: TimeSpan? = nil, awaitWork: Bool = false) {
+  public init(execution: String = "", token: UInt64 = 0, grant: UInt64 = 0, job: String = "", handler: String = "", payload: Bytes = [], contentType: String = "", attempt: UInt32 = 0, maxAttempts: UInt32 = 0, timeout: TimeSpan? = nil, bundle: String = "", module: String = "", jobVersion: UInt64 = 0, deadlineTime: Instant? = nil, due: DueTime? = nil, config: Bytes = [], secrets: [SecretReference] = [], resources: ResourceLimits? = nil, trace: TraceContext? = nil, queue: String = "", labels: [Label] = [], lastOutcome: Attempt.Outcome = .unspecified, lastError: String = "", killGrace: TimeSpan? = nil, progressTimeout: TimeSpan? = nil, origin: Execution.Origin = .unspecified, requeuedFrom: String = "", logs: LogPolicy? = nil, event: String = "", parent: String = "", children: [ChildResult] = [], handlerPath: String = "", schedule: String = "", correlation: String = "", withoutContact: TimeSpan? = nil, launch: Launch? = nil, masking: MaskingPolicy? = nil, childrenPageToken: String = "", step: String = "", host: String = "", item: Bytes = [], runOutcome: Execution.State = .unspecified, run: String = "", uncountedAttempts: UInt32 = 0, maxResultBytes: UInt64 = 0, startedBy: String = "", startedByName: String = "", maxOverrun: TimeSpan? = nil, awaitWork: Bool = false) {
     self.execution = execution
     self.token = token
     self.grant = grant
@@ -491,7 +483,6 @@ public struct Lease: WireMessage {
     self.requeuedFrom = requeuedFrom
     self.logs = logs
     self.event = event
-    self.eventName = eventName
     self.parent = parent
     self.children = children
     self.handlerPath = handlerPath
@@ -804,8 +795,6 @@ public struct LogChunk: WireMessage {
     case unspecified
     /// The data is not compressed.
     case none
-    /// Use NONE. gRPC can compress whole messages with gzip.
-    case zlib
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -813,7 +802,6 @@ public struct LogChunk: WireMessage {
       switch rawValue {
       case 0: self = .unspecified
       case 1: self = .none
-      case 2: self = .zlib
       default: self = .unrecognized(rawValue)
       }
     }
@@ -822,7 +810,6 @@ public struct LogChunk: WireMessage {
       switch self {
       case .unspecified: 0
       case .none: 1
-      case .zlib: 2
       case .unrecognized(let value): value
       }
     }
@@ -831,12 +818,11 @@ public struct LogChunk: WireMessage {
       switch self {
       case .unspecified: "COMPRESSION_UNSPECIFIED"
       case .none: "NONE"
-      case .zlib: "ZLIB"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .none, .zlib]
+    public static let allCases: [Self] = [.unspecified, .none]
   }
 
   /// The ID of the execution.
@@ -1041,8 +1027,6 @@ public struct WorkResponse: WireMessage {
     case welcome(Welcome)
     /// Tells the worker that it is being drained.
     case drain(WorkResponse.Drain)
-    /// Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.
-    case redirect(WorkResponse.Redirect)
   }
 
   /// A request to stop an attempt.
@@ -1109,7 +1093,7 @@ public struct WorkResponse: WireMessage {
     public var confirmedSequence: UInt64 = 0
     /// The capabilities that the cluster has recorded for the session, as in `Welcome`.
     public var capabilities: Capabilities?
-    /// The cluster's machine version. Releases before 0.5.0 leave it at 0.
+    /// The cluster's machine version.
     public var machineVersion: UInt32 = 0
     /// The attempts that this worker should stop now. Later responses repeat those that are still needed.
     public var stops: [StopOrder] = []
@@ -1135,21 +1119,6 @@ public struct WorkResponse: WireMessage {
     public init(deadlineTime: Instant? = nil, note: String = "") {
       self.deadlineTime = deadlineTime
       self.note = note
-    }
-
-    public init() {}
-  }
-
-  /// Unused. The cluster never redirects a worker.
-  public struct Redirect: WireMessage {
-    public var address: String = ""
-    public var node: String = ""
-    public var reason: String = ""
-
-    public init(address: String = "", node: String = "", reason: String = "") {
-      self.address = address
-      self.node = node
-      self.reason = reason
     }
 
     public init() {}
@@ -1517,10 +1486,6 @@ public struct Worker: WireMessage {
     case draining
     /// The worker receives no new work, and has finished all its attempts.
     case drained
-    /// The cluster never takes a worker out of service on its own. Use DrainWorker.
-    case setAside
-    /// A lost session is deleted, and the event `worker.lost` is published.
-    case lost
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -1530,8 +1495,6 @@ public struct Worker: WireMessage {
       case 1: self = .active
       case 2: self = .draining
       case 3: self = .drained
-      case 4: self = .setAside
-      case 5: self = .lost
       default: self = .unrecognized(rawValue)
       }
     }
@@ -1542,8 +1505,6 @@ public struct Worker: WireMessage {
       case .active: 1
       case .draining: 2
       case .drained: 3
-      case .setAside: 4
-      case .lost: 5
       case .unrecognized(let value): value
       }
     }
@@ -1554,13 +1515,11 @@ public struct Worker: WireMessage {
       case .active: "ACTIVE"
       case .draining: "DRAINING"
       case .drained: "DRAINED"
-      case .setAside: "SET_ASIDE"
-      case .lost: "LOST"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .active, .draining, .drained, .setAside, .lost]
+    public static let allCases: [Self] = [.unspecified, .active, .draining, .drained]
   }
 
   /// The name of the worker. Several sessions may have the same name.
@@ -1583,8 +1542,6 @@ public struct Worker: WireMessage {
   public var busy: UInt32 = 0
   /// The leases that the worker holds.
   public var leases: [HeldLease] = []
-  /// A session does not belong to any node.
-  public var node: String = ""
   /// If the worker has free capacity but is not requesting work, the time when it stopped requesting.
   /// Only ListWorkers sets this field.
   public var seenTime: Instant?
@@ -1592,18 +1549,12 @@ public struct Worker: WireMessage {
   public var isolation: [String] = []
   /// The deadline and note of the drain, if the worker is being drained.
   public var drain: WorkResponse.Drain?
-  /// Sessions keep no counts. Filter ListExecutions by `worker` instead.
-  public var completed: UInt64 = 0
   /// When the session was opened.
   public var createTime: Instant?
-  /// Use `create_time` and the `worker.*` events.
-  public var updateTime: Instant?
   /// The worker's labels, which placements select by.
   public var labels: [Label] = []
   /// The principal that opened the session.
   public var creator: String = ""
-  /// Sessions keep no counts. Filter ListExecutions by `worker` instead.
-  public var failed: UInt64 = 0
   /// The name of the worker's host.
   public var host: String = ""
   /// The process ID of the worker.
@@ -1620,7 +1571,7 @@ public struct Worker: WireMessage {
   /// field.
   public var problem: String = ""
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, state: Worker.State = .unspecified, softwareVersion: String = "", queues: [String] = [], handlers: [HandlerName] = [], capacity: UInt32 = 0, busy: UInt32 = 0, leases: [HeldLease] = [], node: String = "", seenTime: Instant? = nil, isolation: [String] = [], drain: WorkResponse.Drain? = nil, completed: UInt64 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", failed: UInt64 = 0, host: String = "", process: UInt32 = 0, ttl: TimeSpan? = nil, capabilities: Capabilities? = nil, problem: String = "") {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, state: Worker.State = .unspecified, softwareVersion: String = "", queues: [String] = [], handlers: [HandlerName] = [], capacity: UInt32 = 0, busy: UInt32 = 0, leases: [HeldLease] = [], seenTime: Instant? = nil, isolation: [String] = [], drain: WorkResponse.Drain? = nil, createTime: Instant? = nil, labels: [Label] = [], creator: String = "", host: String = "", process: UInt32 = 0, ttl: TimeSpan? = nil, capabilities: Capabilities? = nil, problem: String = "") {
     self.name = name
     self.id = id
     self.version = version
@@ -1631,16 +1582,12 @@ public struct Worker: WireMessage {
     self.capacity = capacity
     self.busy = busy
     self.leases = leases
-    self.node = node
     self.seenTime = seenTime
     self.isolation = isolation
     self.drain = drain
-    self.completed = completed
     self.createTime = createTime
-    self.updateTime = updateTime
     self.labels = labels
     self.creator = creator
-    self.failed = failed
     self.host = host
     self.process = process
     self.ttl = ttl
@@ -2500,10 +2447,8 @@ extension Welcome: @unsafe ProtobufCBacked {
       self.stillHeld = try unsafe Reading.messages(c.pointee.n_still_held, c.pointee.still_held, "still_held")
     }
     self.epoch = unsafe c.pointee.epoch
-    self.lastAnswered = unsafe c.pointee.last_answered
     if unsafe c.pointee.kill_grace != nil { self.killGrace = try unsafe Reading.timeout(c.pointee.kill_grace, "kill_grace") }
     self.draining = unsafe c.pointee.draining != 0
-    self.logBudgetBytes = unsafe c.pointee.log_budget_bytes
     if unsafe c.pointee.capabilities != nil {
       self.capabilities = try unsafe Reading.message(c.pointee.capabilities, "capabilities")
     }
@@ -2532,12 +2477,10 @@ extension Welcome: @unsafe ProtobufCBacked {
       unsafe c.pointee.still_held = Writing.messages(stillHeld)
     }
     unsafe c.pointee.epoch = epoch
-    unsafe c.pointee.last_answered = lastAnswered
     if let killGrace {
       unsafe c.pointee.kill_grace = Writing.timeout(killGrace)
     }
     unsafe c.pointee.draining = draining ? 1 : 0
-    unsafe c.pointee.log_budget_bytes = logBudgetBytes
     if let capabilities {
       unsafe c.pointee.capabilities = Writing.message(capabilities)
     }
@@ -2555,10 +2498,8 @@ extension Welcome: @unsafe ProtobufCBacked {
     writer.field("leader", leader)
     writer.field("stillHeld", stillHeld)
     writer.field("epoch", epoch)
-    writer.field("lastAnswered", lastAnswered)
     writer.field("killGrace", killGrace)
     writer.field("draining", draining)
-    writer.field("logBudgetBytes", logBudgetBytes)
     writer.field("capabilities", capabilities)
     writer.field("warnings", warnings)
     writer.endObject()
@@ -2627,7 +2568,6 @@ extension Lease: @unsafe ProtobufCBacked {
       self.logs = try unsafe Reading.message(c.pointee.logs, "logs")
     }
     if unsafe c.pointee.event.len > 0 { self.event = try unsafe Reading.text(c.pointee.event, "event") }
-    if unsafe c.pointee.event_name.len > 0 { self.eventName = try unsafe Reading.text(c.pointee.event_name, "event_name") }
     if unsafe c.pointee.parent.len > 0 { self.parent = try unsafe Reading.text(c.pointee.parent, "parent") }
     if unsafe c.pointee.n_children > 0 {
       self.children = try unsafe Reading.messages(c.pointee.n_children, c.pointee.children, "children")
@@ -2738,9 +2678,6 @@ extension Lease: @unsafe ProtobufCBacked {
     if !event.isEmpty {
       unsafe c.pointee.event = Writing.bytes(event)
     }
-    if !eventName.isEmpty {
-      unsafe c.pointee.event_name = Writing.bytes(eventName)
-    }
     if !parent.isEmpty {
       unsafe c.pointee.parent = Writing.bytes(parent)
     }
@@ -2827,7 +2764,6 @@ extension Lease: @unsafe ProtobufCBacked {
     writer.field("requeuedFrom", requeuedFrom)
     writer.field("logs", logs)
     writer.field("event", event)
-    writer.field("eventName", eventName)
     writer.field("parent", parent)
     writer.field("children", children)
     writer.field("handlerPath", handlerPath)
@@ -3874,8 +3810,6 @@ extension WorkResponse: @unsafe ProtobufCBacked {
       self.message = .welcome(try unsafe Reading.message(c.pointee.welcome, "welcome") ?? Welcome())
     case 6:
       self.message = .drain(try unsafe Reading.message(c.pointee.drain, "drain") ?? WorkResponse.Drain())
-    case 7:
-      self.message = .redirect(try unsafe Reading.message(c.pointee.redirect, "redirect") ?? WorkResponse.Redirect())
     default: break
     }
   }
@@ -3902,9 +3836,6 @@ extension WorkResponse: @unsafe ProtobufCBacked {
     case .drain(let value):
       unsafe c.pointee.message_case = .init(rawValue: 6)
       unsafe c.pointee.drain = Writing.message(value)
-    case .redirect(let value):
-      unsafe c.pointee.message_case = .init(rawValue: 7)
-      unsafe c.pointee.redirect = Writing.message(value)
     case nil: break
     }
   }
@@ -3924,8 +3855,6 @@ extension WorkResponse: @unsafe ProtobufCBacked {
       writer.present("welcome", value)
     case .drain(let value):
       writer.present("drain", value)
-    case .redirect(let value):
-      writer.present("redirect", value)
     case nil: break
     }
     writer.endObject()
@@ -4183,59 +4112,10 @@ extension WorkResponse.Drain: @unsafe ProtobufCBacked {
   }
 }
 
-extension WorkResponse.Redirect: @unsafe ProtobufCBacked {
-  typealias Carrier = Carillon__V1__WorkResponse__Redirect
-  public static var typeName: String { "carillon.v1.WorkResponse.Redirect" }
-  public static var rules: MessageRules { MessageRules(208) }
-  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
-    unsafe carillon_descriptor_of_carillon__v1__work_response__redirect()
-  }
-
-  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self.init()
-    try unsafe Codec.decode(bytes, into: &self)
-  }
-
-  public init(decoding bytes: Bytes) throws(Failure) {
-    try self.init(decoding: bytes[...])
-  }
-
-  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
-
-  @inline(never)
-  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
-    if unsafe c.pointee.address.len > 0 { self.address = try unsafe Reading.text(c.pointee.address, "address") }
-    if unsafe c.pointee.node.len > 0 { self.node = try unsafe Reading.text(c.pointee.node, "node") }
-    if unsafe c.pointee.reason.len > 0 { self.reason = try unsafe Reading.text(c.pointee.reason, "reason") }
-  }
-
-  @inline(never)
-  func fill(_ c: UnsafeMutablePointer<Carrier>) {
-    unsafe carillon__v1__work_response__redirect__init(c)
-    if !address.isEmpty {
-      unsafe c.pointee.address = Writing.bytes(address)
-    }
-    if !node.isEmpty {
-      unsafe c.pointee.node = Writing.bytes(node)
-    }
-    if !reason.isEmpty {
-      unsafe c.pointee.reason = Writing.bytes(reason)
-    }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("address", address)
-    writer.field("node", node)
-    writer.field("reason", reason)
-    writer.endObject()
-  }
-}
-
 extension OpenSessionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__OpenSessionRequest
   public static var typeName: String { "carillon.v1.OpenSessionRequest" }
-  public static var rules: MessageRules { MessageRules(209) }
+  public static var rules: MessageRules { MessageRules(208) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__open_session_request()
   }
@@ -4276,7 +4156,7 @@ extension OpenSessionRequest: @unsafe ProtobufCBacked {
 extension OpenSessionResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__OpenSessionResponse
   public static var typeName: String { "carillon.v1.OpenSessionResponse" }
-  public static var rules: MessageRules { MessageRules(210) }
+  public static var rules: MessageRules { MessageRules(209) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__open_session_response()
   }
@@ -4317,7 +4197,7 @@ extension OpenSessionResponse: @unsafe ProtobufCBacked {
 extension KeepAliveRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__KeepAliveRequest
   public static var typeName: String { "carillon.v1.KeepAliveRequest" }
-  public static var rules: MessageRules { MessageRules(211) }
+  public static var rules: MessageRules { MessageRules(210) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__keep_alive_request()
   }
@@ -4367,7 +4247,7 @@ extension KeepAliveRequest: @unsafe ProtobufCBacked {
 extension KeepAliveResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__KeepAliveResponse
   public static var typeName: String { "carillon.v1.KeepAliveResponse" }
-  public static var rules: MessageRules { MessageRules(212) }
+  public static var rules: MessageRules { MessageRules(211) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__keep_alive_response()
   }
@@ -4421,7 +4301,7 @@ extension KeepAliveResponse: @unsafe ProtobufCBacked {
 extension LeaseExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LeaseExecutionsRequest
   public static var typeName: String { "carillon.v1.LeaseExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(213) }
+  public static var rules: MessageRules { MessageRules(212) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__lease_executions_request()
   }
@@ -4479,7 +4359,7 @@ extension LeaseExecutionsRequest: @unsafe ProtobufCBacked {
 extension LeaseExecutionsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LeaseExecutionsResponse
   public static var typeName: String { "carillon.v1.LeaseExecutionsResponse" }
-  public static var rules: MessageRules { MessageRules(214) }
+  public static var rules: MessageRules { MessageRules(213) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__lease_executions_response()
   }
@@ -4536,7 +4416,7 @@ extension LeaseExecutionsResponse: @unsafe ProtobufCBacked {
 extension ExtendLeaseRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExtendLeaseRequest
   public static var typeName: String { "carillon.v1.ExtendLeaseRequest" }
-  public static var rules: MessageRules { MessageRules(215) }
+  public static var rules: MessageRules { MessageRules(214) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend_lease_request()
   }
@@ -4585,7 +4465,7 @@ extension ExtendLeaseRequest: @unsafe ProtobufCBacked {
 extension ExtendLeaseResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExtendLeaseResponse
   public static var typeName: String { "carillon.v1.ExtendLeaseResponse" }
-  public static var rules: MessageRules { MessageRules(216) }
+  public static var rules: MessageRules { MessageRules(215) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend_lease_response()
   }
@@ -4624,7 +4504,7 @@ extension ExtendLeaseResponse: @unsafe ProtobufCBacked {
 extension CompleteExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CompleteExecutionRequest
   public static var typeName: String { "carillon.v1.CompleteExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(217) }
+  public static var rules: MessageRules { MessageRules(216) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__complete_execution_request()
@@ -4674,7 +4554,7 @@ extension CompleteExecutionRequest: @unsafe ProtobufCBacked {
 extension CompleteExecutionResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CompleteExecutionResponse
   public static var typeName: String { "carillon.v1.CompleteExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(218) }
+  public static var rules: MessageRules { MessageRules(217) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__complete_execution_response()
   }
@@ -4719,7 +4599,7 @@ extension CompleteExecutionResponse: @unsafe ProtobufCBacked {
 extension FailExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FailExecutionRequest
   public static var typeName: String { "carillon.v1.FailExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(219) }
+  public static var rules: MessageRules { MessageRules(218) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fail_execution_request()
   }
@@ -4768,7 +4648,7 @@ extension FailExecutionRequest: @unsafe ProtobufCBacked {
 extension FailExecutionResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FailExecutionResponse
   public static var typeName: String { "carillon.v1.FailExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(220) }
+  public static var rules: MessageRules { MessageRules(219) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fail_execution_response()
   }
@@ -4810,7 +4690,7 @@ extension FailExecutionResponse: @unsafe ProtobufCBacked {
 extension AppendLogsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AppendLogsRequest
   public static var typeName: String { "carillon.v1.AppendLogsRequest" }
-  public static var rules: MessageRules { MessageRules(221) }
+  public static var rules: MessageRules { MessageRules(220) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__append_logs_request()
   }
@@ -4859,7 +4739,7 @@ extension AppendLogsRequest: @unsafe ProtobufCBacked {
 extension AppendLogsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AppendLogsResponse
   public static var typeName: String { "carillon.v1.AppendLogsResponse" }
-  public static var rules: MessageRules { MessageRules(222) }
+  public static var rules: MessageRules { MessageRules(221) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__append_logs_response()
   }
@@ -4899,7 +4779,7 @@ extension AppendLogsResponse: @unsafe ProtobufCBacked {
 extension ReportProgressRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReportProgressRequest
   public static var typeName: String { "carillon.v1.ReportProgressRequest" }
-  public static var rules: MessageRules { MessageRules(223) }
+  public static var rules: MessageRules { MessageRules(222) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__report_progress_request()
   }
@@ -4948,7 +4828,7 @@ extension ReportProgressRequest: @unsafe ProtobufCBacked {
 extension ReportProgressResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReportProgressResponse
   public static var typeName: String { "carillon.v1.ReportProgressResponse" }
-  public static var rules: MessageRules { MessageRules(224) }
+  public static var rules: MessageRules { MessageRules(223) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__report_progress_response()
   }
@@ -4985,7 +4865,7 @@ extension ReportProgressResponse: @unsafe ProtobufCBacked {
 extension CloseSessionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CloseSessionRequest
   public static var typeName: String { "carillon.v1.CloseSessionRequest" }
-  public static var rules: MessageRules { MessageRules(225) }
+  public static var rules: MessageRules { MessageRules(224) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__close_session_request()
   }
@@ -5047,7 +4927,7 @@ extension CloseSessionRequest: @unsafe ProtobufCBacked {
 extension CrashReport: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CrashReport
   public static var typeName: String { "carillon.v1.CrashReport" }
-  public static var rules: MessageRules { MessageRules(226) }
+  public static var rules: MessageRules { MessageRules(225) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__crash_report()
   }
@@ -5105,7 +4985,7 @@ extension CrashReport: @unsafe ProtobufCBacked {
 extension Worker: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Worker
   public static var typeName: String { "carillon.v1.Worker" }
-  public static var rules: MessageRules { MessageRules(227) }
+  public static var rules: MessageRules { MessageRules(226) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__worker()
   }
@@ -5139,7 +5019,6 @@ extension Worker: @unsafe ProtobufCBacked {
     if unsafe c.pointee.n_leases > 0 {
       self.leases = try unsafe Reading.messages(c.pointee.n_leases, c.pointee.leases, "leases")
     }
-    if unsafe c.pointee.node.len > 0 { self.node = try unsafe Reading.text(c.pointee.node, "node") }
     if unsafe c.pointee.seen_time != nil { self.seenTime = try unsafe Reading.instant(c.pointee.seen_time, "seen_time") }
     if unsafe c.pointee.n_isolation > 0 {
       self.isolation = try unsafe Reading.texts(c.pointee.n_isolation, c.pointee.isolation, "isolation")
@@ -5147,14 +5026,11 @@ extension Worker: @unsafe ProtobufCBacked {
     if unsafe c.pointee.drain != nil {
       self.drain = try unsafe Reading.message(c.pointee.drain, "drain")
     }
-    self.completed = unsafe c.pointee.completed
     if unsafe c.pointee.create_time != nil { self.createTime = try unsafe Reading.instant(c.pointee.create_time, "create_time") }
-    if unsafe c.pointee.update_time != nil { self.updateTime = try unsafe Reading.instant(c.pointee.update_time, "update_time") }
     if unsafe c.pointee.n_labels > 0 {
       self.labels = try unsafe Reading.labels(c.pointee.n_labels, "labels") { place in unsafe (c.pointee.labels[place]?.pointee.key, c.pointee.labels[place]?.pointee.value) }
     }
     if unsafe c.pointee.creator.len > 0 { self.creator = try unsafe Reading.text(c.pointee.creator, "creator") }
-    self.failed = unsafe c.pointee.failed
     if unsafe c.pointee.host.len > 0 { self.host = try unsafe Reading.text(c.pointee.host, "host") }
     self.process = unsafe c.pointee.process
     if unsafe c.pointee.ttl != nil { self.ttl = try unsafe Reading.timeout(c.pointee.ttl, "ttl") }
@@ -5192,9 +5068,6 @@ extension Worker: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_leases = leases.count
       unsafe c.pointee.leases = Writing.messages(leases)
     }
-    if !node.isEmpty {
-      unsafe c.pointee.node = Writing.bytes(node)
-    }
     if let seenTime {
       unsafe c.pointee.seen_time = Writing.instant(seenTime)
     }
@@ -5205,12 +5078,8 @@ extension Worker: @unsafe ProtobufCBacked {
     if let drain {
       unsafe c.pointee.drain = Writing.message(drain)
     }
-    unsafe c.pointee.completed = completed
     if let createTime {
       unsafe c.pointee.create_time = Writing.instant(createTime)
-    }
-    if let updateTime {
-      unsafe c.pointee.update_time = Writing.instant(updateTime)
     }
     if !labels.isEmpty {
       unsafe c.pointee.n_labels = labels.count
@@ -5223,7 +5092,6 @@ extension Worker: @unsafe ProtobufCBacked {
     if !creator.isEmpty {
       unsafe c.pointee.creator = Writing.bytes(creator)
     }
-    unsafe c.pointee.failed = failed
     if !host.isEmpty {
       unsafe c.pointee.host = Writing.bytes(host)
     }
@@ -5251,16 +5119,12 @@ extension Worker: @unsafe ProtobufCBacked {
     writer.field("capacity", capacity)
     writer.field("busy", busy)
     writer.field("leases", leases)
-    writer.field("node", node)
     writer.field("seenTime", seenTime)
     writer.field("isolation", isolation)
     writer.field("drain", drain)
-    writer.field("completed", completed)
     writer.field("createTime", createTime)
-    writer.field("updateTime", updateTime)
     writer.field("labels", labels: labels)
     writer.field("creator", creator)
-    writer.field("failed", failed)
     writer.field("host", host)
     writer.field("process", process)
     writer.field("ttl", ttl)
@@ -5273,7 +5137,7 @@ extension Worker: @unsafe ProtobufCBacked {
 extension ListWorkersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListWorkersRequest
   public static var typeName: String { "carillon.v1.ListWorkersRequest" }
-  public static var rules: MessageRules { MessageRules(228) }
+  public static var rules: MessageRules { MessageRules(227) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_workers_request()
   }
@@ -5325,7 +5189,7 @@ extension ListWorkersRequest: @unsafe ProtobufCBacked {
 extension ListWorkersResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListWorkersResponse
   public static var typeName: String { "carillon.v1.ListWorkersResponse" }
-  public static var rules: MessageRules { MessageRules(229) }
+  public static var rules: MessageRules { MessageRules(228) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_workers_response()
   }
@@ -5387,7 +5251,7 @@ extension ListWorkersResponse: @unsafe ProtobufCBacked {
 extension GetWorkerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetWorkerRequest
   public static var typeName: String { "carillon.v1.GetWorkerRequest" }
-  public static var rules: MessageRules { MessageRules(230) }
+  public static var rules: MessageRules { MessageRules(229) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_worker_request()
   }
@@ -5426,7 +5290,7 @@ extension GetWorkerRequest: @unsafe ProtobufCBacked {
 extension DrainWorkerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DrainWorkerRequest
   public static var typeName: String { "carillon.v1.DrainWorkerRequest" }
-  public static var rules: MessageRules { MessageRules(231) }
+  public static var rules: MessageRules { MessageRules(230) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__drain_worker_request()
   }
@@ -5478,7 +5342,7 @@ extension DrainWorkerRequest: @unsafe ProtobufCBacked {
 extension InheritedValues: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__InheritedValues
   public static var typeName: String { "carillon.v1.InheritedValues" }
-  public static var rules: MessageRules { MessageRules(232) }
+  public static var rules: MessageRules { MessageRules(231) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__inherited_values()
   }
@@ -5522,7 +5386,7 @@ extension InheritedValues: @unsafe ProtobufCBacked {
 extension ReportRunRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReportRunRequest
   public static var typeName: String { "carillon.v1.ReportRunRequest" }
-  public static var rules: MessageRules { MessageRules(233) }
+  public static var rules: MessageRules { MessageRules(232) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__report_run_request()
   }
@@ -5611,7 +5475,7 @@ extension ReportRunRequest: @unsafe ProtobufCBacked {
 extension ReportRunResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReportRunResponse
   public static var typeName: String { "carillon.v1.ReportRunResponse" }
-  public static var rules: MessageRules { MessageRules(234) }
+  public static var rules: MessageRules { MessageRules(233) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__report_run_response()
   }

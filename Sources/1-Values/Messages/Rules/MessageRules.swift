@@ -2,8 +2,8 @@ internal import CMessages
 public import Units
 
 /// Describes which fields of a message, at any depth, each machine version supports. The rules come
-/// from the options `since`, `value_since`, `wording` and `output_only` in `proto/`. They work on
-/// the encoded bytes, so nothing has to be decoded.
+/// from the options `since`, `until`, `value_since`, `wording` and `output_only` in `proto/`. They
+/// work on the encoded bytes, so nothing has to be decoded.
 ///
 /// Bytes that are not a valid message are left unchanged, and are reported as malformed.
 public struct MessageRules: Hashable, Sendable {
@@ -14,7 +14,8 @@ public struct MessageRules: Hashable, Sendable {
   init(_ index: UInt16) { self.place = index }
 
   /// Returns up to `limit` fields and enum values that are set but that `version` does not support,
-  /// in the order of the bytes. For an update with a mask, only the fields in the mask are checked.
+  /// in the order of the bytes. For an update with a mask, only the fields in the mask are checked,
+  /// and a deleted field in the mask is reported even if it is not set.
   ///
   /// - Parameter countsUnknown: Whether fields that this build does not know are reported too.
   public func unsupportedFields(
@@ -27,13 +28,15 @@ public struct MessageRules: Hashable, Sendable {
     if search.isMalformed {
       return countsUnknown ? [UnsupportedField(path: "", cause: .malformed)] : []
     }
-    if search.found.isEmpty { return [] }
-    if let masked = UpdateMask(of: place, in: bytes.span) {
+    guard let mask = UpdateMask(of: place, in: bytes.span) else { return search.found }
+    if !search.found.isEmpty {
       search.found = []
-      search.mask = masked
+      search.mask = mask
       search.checkMessage(in: bytes.span, 0..<bytes.count, place, only: .max, depth: 1)
     }
-    return search.found
+    let found = search.found
+    let named = mask.deletedFields(of: place, at: search.version).filter { !found.contains($0) }
+    return Array((found + named).prefix(limit))
   }
 
   /// Returns the message without the fields that `version` does not support, and without
@@ -69,8 +72,8 @@ public struct UnsupportedField: Hashable, Sendable {
   public enum Cause: Hashable, Sendable {
     /// The API defines the field or value, but no request may set it.
     case unsupported
-    /// The field or value is deprecated. The associated text gives the reason and the alternative.
-    case deprecated(String)
+    /// Only earlier machine versions support the field. The associated text names its replacement.
+    case deleted(String)
     /// The field or value is supported from the associated machine version on.
     case newer(UInt32)
     /// This build does not know the field or value.

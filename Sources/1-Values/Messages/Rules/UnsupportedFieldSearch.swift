@@ -28,10 +28,11 @@ struct UnsupportedFieldSearch {
     var cursor = FieldCursor(range)
     while cursor.next(in: bytes) {
       let rule = carillon_rule_of_field(message, cursor.number)
-      if rule.since <= version && rule.kind < CARILLON_FIELD_ENUM { continue }
+      let isSupported = rule.since <= version && !rule.isDeleted(at: version)
+      if isSupported && rule.kind < CARILLON_FIELD_ENUM { continue }
       if rule.has(CARILLON_FIELD_OUTPUT_ONLY) { continue }
       if only != .max && (cursor.number > 127 || only >> cursor.number & 1 == 0) { continue }
-      if rule.since > version {
+      if !isSupported {
         reportField(rule, cursor, in: bytes, message)
       } else if rule.kind == CARILLON_FIELD_ENUM {
         checkValues(rule, cursor, in: bytes, message)
@@ -61,7 +62,9 @@ struct UnsupportedFieldSearch {
     guard UnsupportedFieldSearch.isSet(rule, cursor),
       !isReplaced(rule, cursor, in: bytes, message)
     else { return }
-    let cause = FieldNames.deprecation(ofField: cursor.number, message) ?? cause(rule.since)
+    let cause: UnsupportedField.Cause =
+      rule.isDeleted(at: version)
+      ? .deleted(FieldNames.replacement(message, cursor.number)) : self.cause(rule.since)
     found.append(UnsupportedField(path: FieldNames.field(message, cursor.number), cause: cause))
   }
 
@@ -97,7 +100,7 @@ struct UnsupportedFieldSearch {
     found.append(
       UnsupportedField(
         path: FieldNames.field(message, cursor.number), value: FieldNames.value(rule.type, value),
-        cause: FieldNames.deprecation(ofValue: value, rule.type) ?? cause(since)))
+        cause: cause(since)))
   }
 
   private func cause(_ since: UInt16) -> UnsupportedField.Cause {
@@ -158,18 +161,16 @@ extension carillon_field_rule {
   /// Whether at least one of `flags` is set.
   @inline(__always)
   func has(_ flags: Int) -> Bool { Int(self.flags) & flags != 0 }
+
+  @inline(__always)
+  func isDeleted(at version: UInt16) -> Bool { until != 0 && version > until }
 }
 
-/// Looks up the proto's names and deprecation notes, for error messages.
+/// Looks up the proto's names and advice, for error messages.
 enum FieldNames {
-  static func deprecation(ofField number: UInt64, _ message: UInt16) -> UnsupportedField.Cause? {
-    guard let text = unsafe carillon_deprecation_of_field(message, number) else { return nil }
-    return .deprecated(unsafe String(cString: text))
-  }
-
-  static func deprecation(ofValue value: UInt64, _ type: UInt16) -> UnsupportedField.Cause? {
-    guard let text = unsafe carillon_deprecation_of_value(type, value) else { return nil }
-    return .deprecated(unsafe String(cString: text))
+  static func replacement(_ message: UInt16, _ number: UInt64) -> String {
+    guard let text = unsafe carillon_replacement_of_field(message, number) else { return "" }
+    return unsafe String(cString: text)
   }
 
   static func field(_ message: UInt16, _ number: UInt64) -> String {

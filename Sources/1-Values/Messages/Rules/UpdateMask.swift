@@ -32,6 +32,18 @@ struct UpdateMask {
 
   func fields(of number: UInt64) -> UInt128? { number == resource ? fields : nil }
 
+  /// Returns the fields in the mask that only versions before `version` support.
+  func deletedFields(of message: UInt16, at version: UInt16) -> [UnsupportedField] {
+    let type = carillon_rule_of_field(message, resource).type
+    return (0..<UInt64(carillon_rule_of_message(type).count)).compactMap { number in
+      guard fields >> number & 1 == 1, carillon_rule_of_field(type, number).isDeleted(at: version)
+      else { return nil }
+      return UnsupportedField(
+        path: "\(FieldNames.field(message, resource)).\(FieldNames.field(type, number))",
+        cause: .deleted(FieldNames.replacement(type, number)))
+    }
+  }
+
   /// Returns the bit for the first field in a path, or 0 if there is no such field.
   private static func bit(of path: Range<Int>, in bytes: Span<UInt8>, _ type: UInt16) -> UInt128 {
     let count = UInt64(carillon_rule_of_message(type).count)

@@ -98,7 +98,7 @@ extension Comments {
     carillon.v1.ApplyJobsRequest.compare_only If true, `validate_only` does not check whether the caller may make the changes. This is implied for a viewer of the whole cluster that may not apply any jobs.
     carillon.v1.ApplyJobsRequest.expected_versions If this is not empty, it has one version for each of `jobs`, and the call fails with ABORTED (`VERSION_MISMATCH`) unless each job has its version. 0 means that the job must not exist.
     carillon.v1.ApplyJobsRequest.jobs The jobs to create or update.
-    carillon.v1.ApplyJobsRequest.orphan Lets `prune` delete a job whose waiting executions need an application's handler. Otherwise the call fails with FAILED_PRECONDITION (`JOB_HAS_LIVE_EXECUTIONS`) if that job or one of `jobs` has an edition. In any case, the deleted job has the warning WORK_ORPHANED.
+    carillon.v1.ApplyJobsRequest.orphan Lets `prune` delete a job whose waiting executions need an application's handler. Otherwise the call fails with FAILED_PRECONDITION (`JOB_HAS_LIVE_EXECUTIONS`). The deleted job has the warning WORK_ORPHANED.
     carillon.v1.ApplyJobsRequest.outdated_schedules The schedules, each as `job/name`, that the caller will delete or give a new payload right after this call. Their stored payloads do not have to match a new `payload_schema`. This call does not change them, so they fire with the stored payloads in the meantime. Unknown names are ignored.
     carillon.v1.ApplyJobsRequest.owner The owner of this set of jobs: the name of a module, or any name that you choose.
     carillon.v1.ApplyJobsRequest.prune If true, the jobs that belong to `owner` and are not in `jobs` are deleted. This requires `owner`.
@@ -117,7 +117,7 @@ extension Comments {
     carillon.v1.ApplyModuleRequest.enable If true, the module is also enabled, in the same atomic change.
     carillon.v1.ApplyModuleRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
     carillon.v1.ApplyModuleRequest.functions The bundle's function handlers. The leader reads them from the bundle, so a client's value is used only in a dry run before the upload.
-    carillon.v1.ApplyModuleRequest.manifest The manifest, as JSON or YAML. JSON may have comments and trailing commas. Over REST, send YAML as a string. Releases before 0.4.0 accept only JSON.
+    carillon.v1.ApplyModuleRequest.manifest The manifest, as JSON or YAML. JSON may have comments and trailing commas. Over REST, send YAML as a string.
     carillon.v1.ApplyModuleRequest.name The module's name, if the manifest has none.
     carillon.v1.ApplyModuleRequest.validate_only If true, the response lists what would change, but nothing is changed. The bundle does not have to be uploaded yet.
     carillon.v1.ApplyModuleResponse.Change What happened to one resource of the module.
@@ -131,7 +131,7 @@ extension Comments {
     carillon.v1.ApplyModuleResponse.Change.waiting The number of waiting executions of a deleted job. They are not cancelled.
     carillon.v1.ApplyModuleResponse.changes What happened to each of the module's resources.
     carillon.v1.ApplyModuleResponse.module The module after the change.
-    carillon.v1.ApplyModuleResponse.warning_details The entries of `warnings` with their codes, in the same order. Releases before 0.4.0 omit this field.
+    carillon.v1.ApplyModuleResponse.warning_details The entries of `warnings` with their codes, in the same order.
     carillon.v1.ApplyModuleResponse.warnings Human-readable warnings about the module.
     carillon.v1.Approval An approval rule. Each execution stays BLOCKED until somebody approves it. An empty message means that no approval is required.
     carillon.v1.Approval.approvers Let only these groups and people approve, such as group:company/leads. They also need a role that may approve. Default: everybody with such a role.
@@ -172,7 +172,6 @@ extension Comments {
     carillon.v1.Attempt.log_bytes The size of the log in bytes, as the worker counted it.
     carillon.v1.Attempt.log_dropped_bytes The number of bytes that were dropped from the log, as the worker counted them.
     carillon.v1.Attempt.log_end The offset at which the attempt's log ends, in bytes.
-    carillon.v1.Attempt.log_start The log of every attempt begins at offset 0.
     carillon.v1.Attempt.number The number of the attempt, counting from 1.
     carillon.v1.Attempt.outcome How the attempt ended.
     carillon.v1.Attempt.peak_memory_bytes The peak memory use of the attempt, in bytes.
@@ -224,7 +223,6 @@ extension Comments {
     carillon.v1.Binding.create_time Output only. When the binding was created.
     carillon.v1.Binding.creator Output only. The principal that created the binding.
     carillon.v1.Binding.id Output only. The unique ID of the binding.
-    carillon.v1.Binding.labels Bindings have no labels. Select them by the name of their principal.
     carillon.v1.Binding.modules Limits the role to these modules.
     carillon.v1.Binding.name The name of the binding. The default is `PRINCIPAL-ROLE`.
     carillon.v1.Binding.names Limits the role to jobs and events whose names match one of these patterns, or to matching handlers for a worker. `*` matches any text.
@@ -270,7 +268,6 @@ extension Comments {
     carillon.v1.CallHookRequest.validate_only If true, the request is checked but nothing is changed.
     carillon.v1.CancelEventRequest.event The ID of the delayed event.
     carillon.v1.CancelExecutionRequest.execution The ID of the execution.
-    carillon.v1.CancelExecutionRequest.expected_version Executions have no versions, and their IDs are never reused. Omit this field.
     carillon.v1.CancelExecutionRequest.grace The time between SIGTERM and SIGKILL, at most one hour. It overrides the job's grace period. A later request can only shorten it.
     carillon.v1.CancelExecutionRequest.reason The reason for cancelling, which is stored as `Execution.cancel_reason`.
     carillon.v1.CancelExecutionsRequest.grace The time between SIGTERM and SIGKILL, at most one hour. It overrides the job's grace period. A later request can only shorten it.
@@ -333,14 +330,10 @@ extension Comments {
     carillon.v1.ClusterMember.applied The index of the last log entry that the node has applied.
     carillon.v1.ClusterMember.certificate_end_time When the node's certificate expires.
     carillon.v1.ClusterMember.certificates The certificates that the node presents or trusts, ordered by expiry.
-    carillon.v1.ClusterMember.client_address Use `address`, which also serves clients.
-    carillon.v1.ClusterMember.clock_offset Use Diagnose, which compares the clocks.
     carillon.v1.ClusterMember.committed The index of the last log entry that the node knows to be committed.
-    carillon.v1.ClusterMember.connections Use the node's metrics.
     carillon.v1.ClusterMember.console_url The URL of the node's console, such as `https://HOST:PORT`. It is empty if the node serves no console or does not respond.
     carillon.v1.ClusterMember.disk How full the node's disk is.
     carillon.v1.ClusterMember.draining Whether the node is shutting down.
-    carillon.v1.ClusterMember.first_index Use `log_bytes` for the size of the log.
     carillon.v1.ClusterMember.free_bytes The free space on the file system of the node's data directory, in bytes.
     carillon.v1.ClusterMember.id The node's number within the cluster, which is never reused.
     carillon.v1.ClusterMember.impairment What prevents the node from making progress, according to the node itself or the leader.
@@ -348,7 +341,6 @@ extension Comments {
     carillon.v1.ClusterMember.lag The number of entries by which the node is behind the leader's log.
     carillon.v1.ClusterMember.log_bytes The size of the node's log, in bytes.
     carillon.v1.ClusterMember.match The highest log index that the leader knows to be on the node's disk.
-    carillon.v1.ClusterMember.memory_bytes Use the node's metrics.
     carillon.v1.ClusterMember.name The name of the node, such as `n1`.
     carillon.v1.ClusterMember.persisted The index of the last log entry on the node's disk.
     carillon.v1.ClusterMember.promotes Whether the learner is promoted automatically when it has caught up.
@@ -359,11 +351,9 @@ extension Comments {
     carillon.v1.ClusterMember.seen_time When the leader last heard from the node.
     carillon.v1.ClusterMember.since_time When the node was added to the cluster.
     carillon.v1.ClusterMember.slow_turns The number of event loop iterations since the node started that took more than 10 ms, grouped by the method or command that took the most time.
-    carillon.v1.ClusterMember.snapshot_index Use `log_bytes` for the size of the log.
     carillon.v1.ClusterMember.snapshot_percent The progress of a snapshot that is being sent to the node, in percent.
     carillon.v1.ClusterMember.state_bytes The size of the node's stored state, in bytes.
     carillon.v1.ClusterMember.sync_duration How long the recent syncs of the node's log have taken, if that is more than 250 ms.
-    carillon.v1.ClusterMember.sync_p99 Use the node's metrics.
     carillon.v1.ClusterMember.term The node's current Raft term.
     carillon.v1.ClusterMember.transport The kinds of connection that the node accepts.
     carillon.v1.ClusterMember.up Whether the node is reachable.
@@ -388,11 +378,10 @@ extension Comments {
     carillon.v1.ClusterService.TransferLeadership Makes another voter the leader.
     carillon.v1.ClusterService.UpdateZones Replaces the time zone data that the cluster uses to compute scheduled times.
     carillon.v1.ClusterStatus The status of the cluster.
-    carillon.v1.ClusterStatus.alert_counts The number of alerts of each kind, and of jobs that are FAILING, OVERDUE, STUCK and STALE. It is empty if the request does not ask for alerts, or if the node's release is older than 0.4.0.
+    carillon.v1.ClusterStatus.alert_counts The number of alerts of each kind, and of jobs that are FAILING, OVERDUE, STUCK and STALE. It is empty if the request does not ask for alerts.
     carillon.v1.ClusterStatus.alerts At most ten alerts of each kind, if the request asks for alerts.
     carillon.v1.ClusterStatus.change_in_progress Whether a membership change is in progress.
     carillon.v1.ClusterStatus.cluster The unique ID of the cluster.
-    carillon.v1.ClusterStatus.cluster_name A cluster has no name. Use its ID in `cluster`.
     carillon.v1.ClusterStatus.committed The index of the last committed log entry.
     carillon.v1.ClusterStatus.dead_letters The number of executions that are dead letters.
     carillon.v1.ClusterStatus.events The number of events that have been published.
@@ -417,7 +406,7 @@ extension Comments {
     carillon.v1.ClusterStatus.tolerates The number of additional voters that can fail before the cluster loses its quorum. Impaired voters count as failed.
     carillon.v1.ClusterStatus.voters The number of voters.
     carillon.v1.ClusterStatus.voters_up The number of voters that are reachable.
-    carillon.v1.ClusterStatus.warning_details The entries of `warnings` with their codes, in the same order. Releases before 0.4.0 omit this field.
+    carillon.v1.ClusterStatus.warning_details The entries of `warnings` with their codes, in the same order.
     carillon.v1.ClusterStatus.warnings Human-readable warnings about the cluster.
     carillon.v1.ClusterStatus.workers The number of worker sessions.
     carillon.v1.ClusterStatus.zones The release of the time zone data, such as `2026a`.
@@ -543,7 +532,6 @@ extension Comments {
     carillon.v1.CrashReport.process The process ID of the crashed worker.
     carillon.v1.CrashReport.unstopped_tokens The fencing tokens of the attempts that a launcher has yet to stop. These attempts keep their leases until the caller ends them with FailExecution.
     carillon.v1.CreateBindingRequest.binding The binding to create. It replaces the principal's binding of the same name, if there is one.
-    carillon.v1.CreateBindingRequest.validate_only A binding starts no work. Create it, test it with CheckAccess, and undo it with DeleteBinding.
     carillon.v1.CreateCalendarRequest.calendar The calendar to create.
     carillon.v1.CreateCalendarRequest.validate_only If true, the request is checked but nothing is changed.
     carillon.v1.CreateConsumerRequest.consumer The consumer to create.
@@ -570,9 +558,8 @@ extension Comments {
     carillon.v1.CreateTokenRequest.lifetime How long the token is valid, at most ten years. The default is 90 days.
     carillon.v1.CreateTokenRequest.secret_hash The SHA-256 hash of a secret with at least 128 random bits, which the caller generates and keeps. Repeating the request does not create a second token. Leave it empty if `token.subject` is set.
     carillon.v1.CreateTokenRequest.token The token to create.
-    carillon.v1.CreateTokenRequest.validate_only Only the caller knows a new token's secret, so creating it is harmless. Undo it with RevokeToken.
     carillon.v1.CreateTokenResponse.binding The binding that was created with the token, if there is one.
-    carillon.v1.CreateTokenResponse.secret This field is always empty, because only the caller knows the secret.
+    carillon.v1.CreateTokenResponse.secret The token's secret, in the JSON output of `clusterctl`. A node leaves it empty, because only the caller knows the secret.
     carillon.v1.CreateTokenResponse.token The token.
     carillon.v1.DeadLetter An event that a consumer failed to process. It is not delivered again unless it is requeued.
     carillon.v1.DeadLetter.deliveries The number of times that the event was delivered.
@@ -595,7 +582,6 @@ extension Comments {
     carillon.v1.DeleteEventTypeRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
     carillon.v1.DeleteEventTypeRequest.validate_only If true, the request is checked but nothing is changed.
     carillon.v1.DeleteExecutionRequest.execution The ID of the execution.
-    carillon.v1.DeleteExecutionRequest.expected_version Executions have no versions, and their IDs are never reused. Omit this field.
     carillon.v1.DeleteIssuerRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
     carillon.v1.DeleteIssuerRequest.issuer The name or ID of the issuer.
     carillon.v1.DeleteIssuerRequest.validate_only If true, the request is checked but nothing is changed.
@@ -683,11 +669,7 @@ extension Comments {
     carillon.v1.DueTime.fire_time When the cluster created the execution.
     carillon.v1.DueTime.grant_time When the cluster granted the lease. It is set only in a lease.
     carillon.v1.DueTime.jittered_time The scheduled time plus the jitter. It is absent if no jitter was added.
-    carillon.v1.DueTime.late Every run is slightly late. Compare `fire_time` with `due_time` instead.
-    carillon.v1.DueTime.previous_success_time Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.
-    carillon.v1.DueTime.range Use ListSkips, which returns the range with this execution in `made_up_by`.
     carillon.v1.DueTime.schedule The name of the schedule.
-    carillon.v1.DueTime.schedule_version Earlier versions of a schedule are not kept. The event `schedule.fired` contains the version number.
     carillon.v1.DueTime.stands_for The number of missed scheduled runs that this execution replaces.
     carillon.v1.EnableAccessRequest.lifetime How long the admin's token is valid.
     carillon.v1.EnableAccessRequest.principal The principal that becomes an admin. The default is `admin`.
@@ -759,7 +741,6 @@ extension Comments {
     carillon.v1.Event.redacted Currently always empty.
     carillon.v1.Event.replayed Whether this delivery is part of a replay.
     carillon.v1.Event.source The system that the event comes from. System events have the source `carillon`.
-    carillon.v1.Event.stopped_listeners Use the event `listener.stopped`, which is published for each listener that was not started.
     carillon.v1.Event.system Whether this is a system event, which Carillon itself has published.
     carillon.v1.Event.time When the event was published.
     carillon.v1.Event.trace The trace that the event belongs to.
@@ -895,7 +876,6 @@ extension Comments {
     carillon.v1.Execution.priority The priority, from 1 (highest) to 9 (lowest).
     carillon.v1.Execution.progress The progress that the handler last reported.
     carillon.v1.Execution.queue The name of the execution's queue.
-    carillon.v1.Execution.redacted Masking leaves a marker in the text itself, so no list is needed.
     carillon.v1.Execution.report_error Why the cluster has not accepted the report of the current attempt, whose handler has ended. The execution stays RUNNING while its worker repeats or corrects the report.
     carillon.v1.Execution.requeued_as The ID of the execution that repeats this one.
     carillon.v1.Execution.requeued_from The ID of the execution that this one repeats.
@@ -913,8 +893,6 @@ extension Comments {
     carillon.v1.Execution.target On how many hosts the execution runs.
     carillon.v1.Execution.timeouts The timeouts that the request specified.
     carillon.v1.Execution.trace The trace that the execution belongs to.
-    carillon.v1.Execution.update_time Use `start_time`, `end_time` and the times in `attempts`.
-    carillon.v1.Execution.version Executions have no versions. Use FollowExecution to receive each change.
     carillon.v1.Execution.waiting The reason why the execution is not running yet.
     carillon.v1.Execution.warnings Human-readable warnings about the request.
     carillon.v1.Execution.watched Whether the execution records a run of a watched job, which the cluster neither starts nor stops.
@@ -938,7 +916,6 @@ extension Comments {
     carillon.v1.ExecutionProgress The progress that a handler has reported.
     carillon.v1.ExecutionProgress.message A description of the current activity.
     carillon.v1.ExecutionProgress.percent The percentage of the work that is done, from 0 to 100.
-    carillon.v1.ExecutionProgress.time Use `Timeouts.progress` to stop an attempt that reports no progress.
     carillon.v1.ExecutionService Creates, inspects and controls executions.
     carillon.v1.ExecutionService.AbandonExecution Ends the running attempt as LOST without waiting for its worker, and invalidates its lease. The process may still be running. The execution then continues as it would after any lost attempt.
     carillon.v1.ExecutionService.ApproveExecution Approves an execution that is waiting for approval.
@@ -1051,15 +1028,15 @@ extension Comments {
     carillon.v1.FlowStep.on A label selector for the workers that run this step. It replaces the flow's placement. In a flow that runs host by host, the step then runs on such a worker on behalf of the current host.
     carillon.v1.FlowStep.parallel The maximum number of the items of `for_each` that run at the same time. 0 means no limit.
     carillon.v1.FlowStep.payload The step's payload, as JSON of at most 16 KiB. The default is the payload of the flow.
-    carillon.v1.FlowStep.repeat_on_change Whether a requeue repeats this step if its inputs then differ. The default is the job's setting.
+    carillon.v1.FlowStep.repeat_on_change Whether a requeue repeats this completed step if its inputs then differ. The default is true.
     carillon.v1.FlowStep.retries The number of retries. The default is the number of the job that the step runs.
     carillon.v1.FlowStep.retry_delay The delay before the step's first retry. The default is the delay of the job that the step runs.
-    carillon.v1.FlowStep.retry_scope What `retries` apply to if the step runs a flow. In edition 2027, the default is FLOW.
+    carillon.v1.FlowStep.retry_scope To retry each command of a sub-flow, put `retries` on the sub-flow's own steps.
     carillon.v1.FlowStep.secrets Secrets that only this step's command receives, in addition to those of the job.
-    carillon.v1.FlowStep.share_workspace Whether the step's job uses the run's workspace, if both jobs have `workspace`. The step then stays on the run's host. In edition 2027, the default is false for a job with steps.
-    carillon.v1.FlowStep.spread If true, the step and its items leave the run's host, and run on any host that the flow's placement selects. In edition 2027, the default is false, unless the step's job chooses its own workers.
+    carillon.v1.FlowStep.share_workspace Whether the step's job uses the run's workspace, if both jobs have `workspace`. The step then stays on the run's host. The default is true, unless that job has steps or the step leaves the run's host.
+    carillon.v1.FlowStep.spread If true, the step and its items leave the run's host, and run on any host that the flow's placement selects. The default is false, unless the step's job chooses its own workers.
     carillon.v1.FlowStep.timeout The time limit for each attempt of the step. The default is the limit of the job that the step runs.
-    carillon.v1.FlowStep.undoes The earlier steps whose work this cleanup step undoes, so that a requeue has to repeat them. Edition 2027 requires this field, `undoes_nothing` or `undoes_all`. Without an edition, `undoes_all` is implied.
+    carillon.v1.FlowStep.undoes The earlier steps whose work this cleanup step undoes, so that a requeue has to repeat them. A cleanup step must have this field, `undoes_nothing` or `undoes_all`.
     carillon.v1.FlowStep.undoes_all If true, this cleanup step undoes the work of every step that it depends on.
     carillon.v1.FlowStep.undoes_nothing If true, this cleanup step undoes no work, for example because it only sends a message.
     carillon.v1.FlowStep.user The user that the step's command runs as. The default is the job's user.
@@ -1285,10 +1262,10 @@ extension Comments {
     carillon.v1.Job The definition of a command, handler or flow, with the rules for running it.	An execution keeps the version of the job that it was created with, with two exceptions: waiting executions follow a change of the placement, and waiting executions of a module's job follow the newest version. Neither exception applies once a run is fixed, which happens when it is approved or when its first step, host or child can start.
     carillon.v1.Job.approval Make each execution wait until somebody with this role approves it.
     carillon.v1.Job.at_boot Run once on each eligible host after the host has booted, like `@reboot` in cron.
-    carillon.v1.Job.await_work Wait up to ten seconds for work that a handler has not awaited, and fail the attempt if it fails. Default: true in edition 2027, and for the function of a module.
+    carillon.v1.Job.await_work Wait up to ten seconds for work that a handler has not awaited, and fail the attempt if it fails. Default: true.
     carillon.v1.Job.bundle Output only. The hash of the bundle that new executions use.
     carillon.v1.Job.child_policy What happens when a step, a child execution or one host's part of a multi-host run does not succeed. Default: `continue` for a job that runs on multiple hosts, otherwise `fail-parent`.
-    carillon.v1.Job.cleanup_scope What a step with `when: failure` belongs to. Default: `run` in edition 2027.
+    carillon.v1.Job.cleanup_scope Set `undoes: none` on a step that only reports a failure.
     carillon.v1.Job.coalesce Keep at most one unfinished execution for each event key. When it ends, one more starts with the newest event that arrived in the meantime.
     carillon.v1.Job.command A shell command line or a script, to run instead of a handler.	It is run by `shell`, unless it begins with `#!`. By default, a command has no timeout, no retries and no limit on the size of files.
     carillon.v1.Job.concurrency Limits on the number of executions that run at the same time.
@@ -1300,11 +1277,11 @@ extension Comments {
     carillon.v1.Job.description A description of what the job does.
     carillon.v1.Job.directory The absolute path of the working directory. Default: the user's home for a command, and a new directory for a handler.
     carillon.v1.Job.disabled Output only. Who disabled the job, when and why. It is absent if the job is disabled by its own definition.
-    carillon.v1.Job.edition The edition whose defaults the job uses. The only edition is 2027. Default: none.	In the API, 0 means none. A change that omits this field keeps the job's edition. It also keeps the values that it omits of the job's and the steps' fields that came with editions.
+    carillon.v1.Job.edition Optional, and without effect. The only valid value is 2027.
     carillon.v1.Job.enabled Allow the job's executions to start. Default: true.	A job that an operator has disabled stays disabled through later deploys of its module.
     carillon.v1.Job.environment Environment variables for the command or handler. Their values are not expanded.
     carillon.v1.Job.event Run the job for each event with this name, such as `vm.created`. In a pattern, `*` matches one part, and a trailing `**` matches one or more.	Such a job is a listener. If a manifest lists the job under `listeners`, and this field is empty, the manifest's event and options apply.
-    carillon.v1.Job.exact_integers Give a JavaScript or TypeScript function integers beyond 2^53 as `bigint`, instead of rounding them. Default: true in edition 2027.
+    carillon.v1.Job.exact_integers A function receives integers beyond 2^53 as `bigint`; convert them with `Number()` if needed.
     carillon.v1.Job.expect_reboot The command reboots its host. The attempt succeeds when the host is back with a new boot ID.	The attempt fails if the command does, or if the host has not booted within the attempt's timeout, or within 30 minutes if there is none. In a flow, set the field on the step that reboots.
     carillon.v1.Job.fairness_pointer A JSON pointer to a key in the payload, such as /tenant. Executions with different keys take turns to start.
     carillon.v1.Job.fairness_weight The weight, from 1 to 1000, of a fairness key that has no weight of its own. A key with twice the weight gets twice as many starts. Default: 1.
@@ -1313,11 +1290,11 @@ extension Comments {
     carillon.v1.Job.health Output only. The job's health. Only GetJob and ListJobs set this field.
     carillon.v1.Job.id Output only. The unique ID of the job.
     carillon.v1.Job.import_record Hashes of what `clusterctl import` last imported, which let the next import tell a change in the file from an operator's edit. Other clients pass this field on unchanged.	If a job has this field and was created disabled, you can still run the job manually to try it out. Its scheduled runs are skipped.
-    carillon.v1.Job.include_parts Also start the job for the execution events of each host of a multi-host run, in addition to the event of the whole run. Default: false in edition 2027.
+    carillon.v1.Job.include_parts Also start the job for the execution events of each host of a multi-host run, in addition to the event of the whole run. Default: false.
     carillon.v1.Job.indexed_labels Up to four execution labels to index for fast searches. If you add a JSON pointer, the label's value is read from that place in the payload.
-    carillon.v1.Job.inherit_values Give every step the run's parameters and then the outputs before it, which override them. Otherwise a parameter hides an output, and another job gets only its own parameters. Default: true in edition 2027.
+    carillon.v1.Job.inherit_values Use a step's `inputs` to choose the values that the step receives.
     carillon.v1.Job.input The standard input of the command. Default: the payload.
-    carillon.v1.Job.interruption_uses_retry Use a retry when a launcher is interrupted from outside, for example by a restart of the container engine. Default: false in edition 2027, or if the job explicitly repeats lost attempts.
+    carillon.v1.Job.interruption_uses_retry Set `onLost: fail` if an interrupted attempt must not be repeated.
     carillon.v1.Job.isolation The isolation mode, which decides whether the job runs in a sandbox. Default: `host`.
     carillon.v1.Job.keep_background Leave background processes running after the command has exited, as cron does.	The attempt ends when its command exits. This field cannot be combined with `wait_for_background` or a sandbox.
     carillon.v1.Job.labels Labels for finding the job in lists.
@@ -1330,7 +1307,7 @@ extension Comments {
     carillon.v1.Job.launcher_options The launcher's options, such as `image=reports:3` for `podman` or `host=db1` for `ssh`.
     carillon.v1.Job.logs How much log output each attempt keeps.
     carillon.v1.Job.masking What is masked in the job's logs, in addition to its secrets.
-    carillon.v1.Job.may_move Let a run continue on another host if its host is away for ten seconds. Otherwise the run waits five minutes, and then fails. Default: false in edition 2027.
+    carillon.v1.Job.may_move Let a run continue on another host if its host is away for ten seconds. Otherwise the run waits five minutes, and then fails. Default: false.
     carillon.v1.Job.module The module whose files the job runs, by name or ID.	The job uses each new version of the module, does not run while the module is disabled, and is deleted when the module is deleted.
     carillon.v1.Job.name The job's name: letters, digits, dots, dashes and underscores. Required.
     carillon.v1.Job.next_run_skipped Output only. Whether the run at `next_run_time` will be skipped because of SkipDueTimes.
@@ -1345,7 +1322,7 @@ extension Comments {
     carillon.v1.Job.queue The queue in which the job's executions wait. Default: the queue named `default`.
     carillon.v1.Job.rate The maximum rate at which attempts start, such as 10/s or 100/5m. Starts are evenly spaced.
     carillon.v1.Job.reenter How many more times, up to 1000, the job may run for events that its own execution caused, directly or through other listeners. Default: 0.
-    carillon.v1.Job.repeat_on_change Make a requeue repeat a completed step if its inputs then differ. Default: true in edition 2027.
+    carillon.v1.Job.repeat_on_change Set `repeatOnChange` on the steps instead.
     carillon.v1.Job.resources Resource limits for each attempt.
     carillon.v1.Job.retention How long the job's finished executions are kept. The cluster's settings apply to whatever is not set here.
     carillon.v1.Job.retry When a failed attempt is retried.
@@ -1354,10 +1331,10 @@ extension Comments {
     carillon.v1.Job.schedule When the job runs: a cron expression (minute, hour, day, month and weekday), `@every 10m`, `@daily` or `@reboot`.	This field is the job's schedule named `default`. Clearing it deletes that schedule.
     carillon.v1.Job.secrets The secrets that the job receives.
     carillon.v1.Job.shell The absolute path of the shell that runs the command. Default: /bin/sh.
-    carillon.v1.Job.ssh_hosts Let a run on many hosts, or a selector that only excludes hosts, reach the SSH hosts that the job may use. Otherwise the selector must name an SSH host or one of its labels. Default: true in edition 2027.
+    carillon.v1.Job.ssh_hosts Let a run on many hosts, or a selector that only excludes hosts, reach the SSH hosts that the job may use. Otherwise the selector must name an SSH host or one of its labels. Default: true.
     carillon.v1.Job.steps Up to 100 steps to run instead of a command or handler. Each step runs a command or another job, and starts after the steps that it depends on.	If the job also runs on several hosts, all of its steps run on each host.
-    carillon.v1.Job.stop_on_error Stop a command of several lines at the first line that fails, like `set -e`. Default: true in edition 2027.
-    carillon.v1.Job.strict_outputs Fail a step if it would receive two unordered outputs of one name, or uses an output or a part of a result that was not written. Default: true in edition 2027.
+    carillon.v1.Job.stop_on_error Stop a command of several lines at the first line that fails, like `set -e`. Default: true.
+    carillon.v1.Job.strict_outputs Use a step's `inputs` to say which step each value comes from.
     carillon.v1.Job.success_exit_codes Exit codes from 1 to 255 that count as success, in addition to 0.
     carillon.v1.Job.target How many of the matching hosts run the job: `all`, a number, or `one` (an ordinary run on a single host). Default: one.
     carillon.v1.Job.timeouts Time limits for attempts and executions.
@@ -1367,7 +1344,7 @@ extension Comments {
     carillon.v1.Job.usual_duration Output only. The median duration of the last five attempts that completed.
     carillon.v1.Job.version Output only. The version of the job, which increases with each change.
     carillon.v1.Job.wait_for_background Wait for background processes to exit instead of killing them.
-    carillon.v1.Job.warning_details Output only. The entries of `warnings` with their codes, in the same order. Releases before 0.4.0 omit this field.
+    carillon.v1.Job.warning_details Output only. The entries of `warnings` with their codes, in the same order.
     carillon.v1.Job.warnings Output only. Human-readable warnings, such as a disabled module that prevents the job from running.
     carillon.v1.Job.watched Only watch the job: something else starts it, such as cron, and reports each run.	The cluster never starts a watched job, and its schedules say when a run is expected. Settings for starting and stopping runs, such as retries and timeouts, apply once the job is no longer watched.
     carillon.v1.Job.workspace Give each run a directory that the steps on its host share. The run then never moves.	The directory is named in `$CARILLON_WORKSPACE`. A step that runs another job sees it only if that job also has this setting. It is removed when the run completes, and is otherwise kept for 24 hours.
@@ -1508,7 +1485,6 @@ extension Comments {
     carillon.v1.Lease.deadline_time When the attempt times out.
     carillon.v1.Lease.due The scheduled time of the execution, and when it was created and leased.
     carillon.v1.Lease.event The ID of the event that started the execution, if the job is a listener.
-    carillon.v1.Lease.event_name Use the member `event` of the listener's payload.
     carillon.v1.Lease.execution The ID of the execution.
     carillon.v1.Lease.grant The sequence number of this lease within the session. It increases with each lease, possibly with gaps.
     carillon.v1.Lease.handler The handler to run.
@@ -1697,7 +1673,6 @@ extension Comments {
     carillon.v1.ListLogsResponse.lines The lines in this page.
     carillon.v1.ListLogsResponse.next_page_token The token for the next page. It is empty on the last page.
     carillon.v1.ListLogsResponse.open Whether the attempt is still running, so that more lines may follow.
-    carillon.v1.ListLogsResponse.previous_page_token Set `tail` in the request, so that `next_page_token` leads backwards.
     carillon.v1.ListLogsResponse.truncated Whether part of the log was dropped.
     carillon.v1.ListMembersResponse.configuration_index The log index of the current membership configuration.
     carillon.v1.ListMembersResponse.joint Whether the cluster is in a joint configuration, in which both the old and the new voters must agree.
@@ -1853,7 +1828,6 @@ extension Comments {
     carillon.v1.Module.Emitter.event The name of the event.
     carillon.v1.Module.Emitter.schema A JSON Schema that the event's payload must satisfy.
     carillon.v1.Module.Handler A job that the manifest declares.
-    carillon.v1.Module.Handler.description Use `Job.description`.
     carillon.v1.Module.Handler.job The job that was created for this entry.
     carillon.v1.Module.Handler.name The name in the manifest.
     carillon.v1.Module.Handler.path The path of the handler within the bundle.
@@ -1895,8 +1869,6 @@ extension Comments {
     carillon.v1.Module.handlers The jobs that the manifest declares.
     carillon.v1.Module.history The earlier versions that RollbackModule can restore, newest first.
     carillon.v1.Module.id The unique ID of the module.
-    carillon.v1.Module.isolation Use `Job.isolation`.
-    carillon.v1.Module.labels Use `Job.labels`.
     carillon.v1.Module.listeners The listeners that the manifest declares.
     carillon.v1.Module.manifest The manifest that was applied, as JSON.
     carillon.v1.Module.module_version The version in the manifest, such as `1.0.0`.
@@ -2034,7 +2006,6 @@ extension Comments {
     carillon.v1.Operation.id The unique ID of the operation.
     carillon.v1.Operation.item_errors The errors of the first ten items that failed.
     carillon.v1.Operation.kind The kind of action.
-    carillon.v1.Operation.labels Operations have no labels. Use `kind`, `subject` and `creator`.
     carillon.v1.Operation.live_runs The number of a backfill's runs that are waiting or running.
     carillon.v1.Operation.priority The new priority, if the kind is REPRIORITIZE.
     carillon.v1.Operation.range The time range of a backfill, or of a replay by time.
@@ -2150,18 +2121,15 @@ extension Comments {
     carillon.v1.Queue.FairnessWeight The weight of one fairness key.
     carillon.v1.Queue.FairnessWeight.key The fairness key.
     carillon.v1.Queue.FairnessWeight.weight The key's share of starts, from 1 to 1,000.
-    carillon.v1.Queue.aging Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.
     carillon.v1.Queue.blocked Output only. The number of BLOCKED executions.
     carillon.v1.Queue.concurrency The maximum number of the queue's executions that run at the same time. 0 means no limit.
     carillon.v1.Queue.concurrency_per_key The maximum number of executions with the same fairness key that run at the same time. 0 means no limit.
     carillon.v1.Queue.create_time Output only. When the queue was created.
-    carillon.v1.Queue.creator A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.
     carillon.v1.Queue.delayed Output only. The number of DELAYED executions.
     carillon.v1.Queue.depth_limit The maximum number of waiting executions. The default is the setting `queue_depth`, initially 10,000,000.
     carillon.v1.Queue.depth_limit_per_key The maximum number of waiting executions with the same fairness key. 0 means no limit.
     carillon.v1.Queue.depths Output only. The pending and delayed executions, grouped by the reason for their wait. Only GetQueue and ListQueues set this field.
     carillon.v1.Queue.description A description of the queue.
-    carillon.v1.Queue.id Queues have no IDs. Use `name`.
     carillon.v1.Queue.labels Labels for finding the queue in lists.
     carillon.v1.Queue.name The name of the queue.
     carillon.v1.Queue.next_window Output only. The current occurrence of `windows`, or else the next one.
@@ -2376,7 +2344,7 @@ extension Comments {
     carillon.v1.RunCommandRequest A request to run a one-off command.
     carillon.v1.RunCommandRequest.command The shell command line or script to run. Required.
     carillon.v1.RunCommandRequest.directory The absolute path of the working directory. The default is the user's home.
-    carillon.v1.RunCommandRequest.edition The edition whose defaults the command uses: 2027, or 0 for none.
+    carillon.v1.RunCommandRequest.edition Optional, and without effect. The only valid value is 2027.
     carillon.v1.RunCommandRequest.environment Environment variables for the command.
     carillon.v1.RunCommandRequest.expect_reboot If true, the command reboots its host, and succeeds when the host is back with a new boot ID.
     carillon.v1.RunCommandRequest.labels Labels for finding the execution in lists.
@@ -2478,8 +2446,6 @@ extension Comments {
     carillon.v1.Schedule.labels Labels for finding the schedule in lists.
     carillon.v1.Schedule.last_execution Output only. The ID of the schedule's last execution.
     carillon.v1.Schedule.last_run_time Output only. When the schedule last ran.
-    carillon.v1.Schedule.last_state Recording it would cost a write after every run. Call GetExecution with `last_execution` instead.
-    carillon.v1.Schedule.last_success_time Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.
     carillon.v1.Schedule.lateness How late the cluster may process a scheduled run before the run counts as missed. The default is the cluster's setting, initially 60 seconds.
     carillon.v1.Schedule.live_executions Output only. The number of the schedule's executions that have not ended.
     carillon.v1.Schedule.max_runs The maximum number of runs. 0 means no limit. Triggers, backfills and skipped runs do not count.
@@ -2503,7 +2469,6 @@ extension Comments {
     carillon.v1.Schedule.update_time Output only. When the schedule was last changed.
     carillon.v1.Schedule.version Output only. The version of the schedule, which increases with each change.
     carillon.v1.Schedule.warnings Output only. Human-readable warnings about the schedule or the request.
-    carillon.v1.Schedule.words Use PreviewSchedule, which describes the expression in plain words.
     carillon.v1.Schedule.zone The IANA time zone, such as `Europe/Berlin`. The default is UTC.
     carillon.v1.ScheduleService Manages schedules, and the calendars that exclude days from them.
     carillon.v1.ScheduleService.BackfillSchedule Starts an operation that runs the job for each scheduled time in a past range.
@@ -2600,12 +2565,8 @@ extension Comments {
     carillon.v1.SetLogLevelRequest.label The part of the daemon whose level changes: `node`, `worker`, `gateway` or `daemon`. The default is all parts.
     carillon.v1.SetLogLevelRequest.level The log level, such as `debug`, `info` or `error`. Required.
     carillon.v1.Settings The cluster-wide limits and defaults. In a request, a field that is 0 or absent takes its default. GetSettings returns the effective values.
-    carillon.v1.Settings.attempt_timeout This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.
     carillon.v1.Settings.audit_age How long audit events are kept, at least one hour. The default is 90 days.
     carillon.v1.Settings.author Output only. The principal that last changed the settings.
-    carillon.v1.Settings.batch_bytes The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.
-    carillon.v1.Settings.batch_items The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.
-    carillon.v1.Settings.bundle_bytes The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.
     carillon.v1.Settings.catch_up_window The `catch_up_window` of new schedules that do not set their own. The default is 24 hours.
     carillon.v1.Settings.chain_budget The maximum number of executions in one chain of causes. The default is 10,000.
     carillon.v1.Settings.chain_depth The maximum depth of a chain of causes through listeners and follow-up executions. The default is 32.
@@ -2616,23 +2577,13 @@ extension Comments {
     carillon.v1.Settings.events_must_be_declared If true, only events that have an event type can be published.
     carillon.v1.Settings.flow_depth The maximum number of levels of children in a flow. The default is 8.
     carillon.v1.Settings.flow_width The maximum number of children, steps or hosts of one parent. The default is 10,000.
-    carillon.v1.Settings.follow_system_zones Scheduled times would depend on which node is the leader. Call UpdateZones instead.
-    carillon.v1.Settings.history_age Use `retention`.
-    carillon.v1.Settings.history_count Use `retention`.
     carillon.v1.Settings.idempotency_age The maximum time for which an idempotency key is stored, from 2 minutes to 24 hours. The default is 24 hours.
     carillon.v1.Settings.idempotency_keys The maximum number of idempotency keys that are stored. The default is 64,000,000. A cluster that was created before release 0.4.0 keeps its earlier limit until this setting is changed or reset.
     carillon.v1.Settings.jobs The maximum number of jobs. The default is 100,000.
     carillon.v1.Settings.kill_grace The time between SIGTERM and SIGKILL for jobs that do not set their own, at most 10 minutes. The default is 5 seconds.
-    carillon.v1.Settings.label_value_bytes A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.
-    carillon.v1.Settings.labels A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.
     carillon.v1.Settings.lateness The `lateness` of new schedules that do not set their own. The default is 60 seconds.
-    carillon.v1.Settings.listeners_per_event An event can always start up to 16 listeners. Use consumers if you need more.
-    carillon.v1.Settings.live_executions Use `queue_depth`, or set `depth_limit` on a queue.
     carillon.v1.Settings.log_bucket The bucket that the logs of finished executions move to. By default, logs stay in the cluster. An update without a mask keeps the setting if this is absent.
-    carillon.v1.Settings.log_budget_bytes_per_second Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.
-    carillon.v1.Settings.log_budget_percent Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.
     carillon.v1.Settings.log_bytes_per_attempt The maximum size of an attempt's log in bytes, from 1 KiB to 1 GiB. The default is 16 MiB.
-    carillon.v1.Settings.lost_limit This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.
     carillon.v1.Settings.no_default_masking If true, workers mask common secrets only for jobs that set `masking.defaults`.
     carillon.v1.Settings.payload_bytes The maximum size of an execution's payload in bytes, at most 3 MiB. The default is 1 MiB.
     carillon.v1.Settings.queue_depth The maximum number of waiting executions in a queue that has no `depth_limit`. The default is 10,000,000.
@@ -2784,22 +2735,14 @@ extension Comments {
     carillon.v1.Token.expire_time Output only. When the token expires. It is absent for a certificate subject without a lifetime, because the certificate has its own expiry.
     carillon.v1.Token.fixed_expiry If true, the token expires at `expire_time` even if a connected worker uses it.
     carillon.v1.Token.id Output only. The unique ID of the token.
-    carillon.v1.Token.labels Tokens have no labels. Select them by the name of their principal.
-    carillon.v1.Token.name Tokens have no names. Use `id` and `principal`.
     carillon.v1.Token.parent Output only. For a token that SignIn created, the ID of the token with which it expires at the latest. For a user of an issuer, the ID of the issuer.
     carillon.v1.Token.previous_expire_time Output only. When the previous secret expires, after a rotation.
     carillon.v1.Token.principal The name of the person or program that the token authenticates. Required. To tie the token to a user of an issuer, give `user:ISSUER/SUBJECT`.
     carillon.v1.Token.renew_time Output only. When `expire_time` was last extended.
     carillon.v1.Token.renewable Output only. Whether the cluster extends `expire_time` while a connected worker uses the token. This requires a bearer token without `fixed_expiry`, whose principal has only the worker role. Only ListTokens sets this field.
-    carillon.v1.Token.revoked RevokeToken deletes the token, so a revoked token is never returned.
-    carillon.v1.Token.role Roles belong to principals, not to tokens. Use a binding.
     carillon.v1.Token.subject The subject of a client certificate, exactly as `clusterctl cert show -o json` prints it.
-    carillon.v1.Token.update_time A token changes only through RotateToken, which sets `expire_time`.
-    carillon.v1.Token.use_time Recording it would turn every read into a write. Use ListAuditEvents to see the changes that a principal made.
-    carillon.v1.Token.version A token changes only through RotateToken, which sets `expire_time`.
     carillon.v1.TraceContext A W3C trace context.
     carillon.v1.TraceContext.traceparent The value of the `traceparent` header.
-    carillon.v1.TraceContext.tracestate The cluster propagates only `traceparent`.
     carillon.v1.TraceEventRequest.depth The maximum number of levels to return. 0 means all levels.
     carillon.v1.TraceEventRequest.id The ID of an event or an execution.
     carillon.v1.TraceEventRequest.limit The maximum number of nodes to return, at most 1,000. The default is 200.
@@ -2901,7 +2844,7 @@ extension Comments {
     carillon.v1.UploadBundleRequest.offset The offset of `data` within the archive. To resume an upload, start at `Bundle.received`.
     carillon.v1.UploadBundleRequest.size The size of the whole archive, in bytes. It is required in the first message.
     carillon.v1.UploadBundleResponse.bundle The status of the bundle after the upload.
-    carillon.v1.ValidateManifestRequest.manifest The manifest, as JSON or YAML. JSON may have comments and trailing commas. Over REST, send YAML as a string. Releases before 0.4.0 accept only JSON.
+    carillon.v1.ValidateManifestRequest.manifest The manifest, as JSON or YAML. JSON may have comments and trailing commas. Over REST, send YAML as a string.
     carillon.v1.ValidateManifestRequest.name The module's name, if the manifest has none.
     carillon.v1.ValidateManifestResponse.Problem An error or a warning about a manifest.
     carillon.v1.ValidateManifestResponse.Problem.column The column number in the manifest.
@@ -2916,7 +2859,6 @@ extension Comments {
     carillon.v1.Waiting The reason why an execution is not running. It is computed when the execution is read.
     carillon.v1.Waiting.behind The number of executions that are ahead of this one.
     carillon.v1.Waiting.detail A human-readable explanation, in one sentence.
-    carillon.v1.Waiting.estimate The cluster cannot estimate the wait reliably. Use `behind` and `until_time`.
     carillon.v1.Waiting.on The executions, pool, queue or freeze that the execution is waiting for.
     carillon.v1.Waiting.reason The reason for the wait.
     carillon.v1.Waiting.subject The kind of resource to change in order to end the wait. It is set for JOB_DISABLED, JOB_LIMIT, QUEUE_PAUSED, QUEUE_LIMIT, WINDOW, KEY_LIMIT, RATE and POOL, and for HELD if a handler set the hold.
@@ -2930,9 +2872,7 @@ extension Comments {
     carillon.v1.Welcome.draining Whether the worker is being drained.
     carillon.v1.Welcome.epoch Always 1.
     carillon.v1.Welcome.kill_grace The default time between SIGTERM and SIGKILL.
-    carillon.v1.Welcome.last_answered Send all requests that have no result again. None is applied twice.
     carillon.v1.Welcome.leader The address of the leader.
-    carillon.v1.Welcome.log_budget_bytes Use the results of log chunks to limit the rate of logs.
     carillon.v1.Welcome.node The number of the node that responded, such as `#2`.
     carillon.v1.Welcome.session The ID of the session.
     carillon.v1.Welcome.still_held The leases in `Hello.held` that still belong to the worker.
@@ -2970,7 +2910,7 @@ extension Comments {
     carillon.v1.WorkResponse.Beat The response to a heartbeat.
     carillon.v1.WorkResponse.Beat.capabilities The capabilities that the cluster has recorded for the session, as in `Welcome`.
     carillon.v1.WorkResponse.Beat.confirmed_sequence The sequence number of the newest renewal that a quorum has confirmed.
-    carillon.v1.WorkResponse.Beat.machine_version The cluster's machine version. Releases before 0.5.0 leave it at 0.
+    carillon.v1.WorkResponse.Beat.machine_version The cluster's machine version.
     carillon.v1.WorkResponse.Beat.stops The attempts that this worker should stop now. Later responses repeat those that are still needed.
     carillon.v1.WorkResponse.Cancel A request to stop an attempt.
     carillon.v1.WorkResponse.Cancel.execution The ID of the execution.
@@ -2981,7 +2921,6 @@ extension Comments {
     carillon.v1.WorkResponse.Drain A request to finish the running attempts and take no new ones.
     carillon.v1.WorkResponse.Drain.deadline_time When the worker should interrupt the attempts that are still running. It is absent if there is no deadline.
     carillon.v1.WorkResponse.Drain.note The reason for the drain.
-    carillon.v1.WorkResponse.Redirect Unused. The cluster never redirects a worker.
     carillon.v1.WorkResponse.Result The result of one request that changes state.
     carillon.v1.WorkResponse.Result.created The IDs of the events and executions that a `Complete` created.
     carillon.v1.WorkResponse.Result.error The error. It is absent if the request succeeded.
@@ -2992,18 +2931,15 @@ extension Comments {
     carillon.v1.WorkResponse.cancel Asks the worker to stop an attempt.
     carillon.v1.WorkResponse.drain Tells the worker that it is being drained.
     carillon.v1.WorkResponse.lease An attempt to run.
-    carillon.v1.WorkResponse.redirect Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.
     carillon.v1.WorkResponse.results The results of earlier requests.
     carillon.v1.WorkResponse.welcome The response to `Hello`.
     carillon.v1.Worker A worker that has a session with the cluster.
     carillon.v1.Worker.busy The number of attempts that the worker is running.
     carillon.v1.Worker.capabilities The runtimes, features and users that the worker's host supports.
     carillon.v1.Worker.capacity The maximum number of attempts that the worker runs at the same time.
-    carillon.v1.Worker.completed Sessions keep no counts. Filter ListExecutions by `worker` instead.
     carillon.v1.Worker.create_time When the session was opened.
     carillon.v1.Worker.creator The principal that opened the session.
     carillon.v1.Worker.drain The deadline and note of the drain, if the worker is being drained.
-    carillon.v1.Worker.failed Sessions keep no counts. Filter ListExecutions by `worker` instead.
     carillon.v1.Worker.handlers The handlers that the worker can run.
     carillon.v1.Worker.host The name of the worker's host.
     carillon.v1.Worker.id The ID of the worker's session.
@@ -3011,7 +2947,6 @@ extension Comments {
     carillon.v1.Worker.labels The worker's labels, which placements select by.
     carillon.v1.Worker.leases The leases that the worker holds.
     carillon.v1.Worker.name The name of the worker. Several sessions may have the same name.
-    carillon.v1.Worker.node A session does not belong to any node.
     carillon.v1.Worker.problem Why the worker cannot start attempts, according to its latest heartbeat. Only ListWorkers sets this field.
     carillon.v1.Worker.process The process ID of the worker.
     carillon.v1.Worker.queues The queues from which the worker takes executions.
@@ -3019,7 +2954,6 @@ extension Comments {
     carillon.v1.Worker.software_version The version of the worker's software.
     carillon.v1.Worker.state Whether the worker accepts new work.
     carillon.v1.Worker.ttl The session's time to live.
-    carillon.v1.Worker.update_time Use `create_time` and the `worker.*` events.
     carillon.v1.Worker.version The version of this record.
     carillon.v1.WorkerService Gives work to workers and receives their reports. A worker uses either the Work stream or the equivalent unary methods. The service also lets operators inspect and drain workers.
     carillon.v1.WorkerService.AppendLogs Appends a chunk of lines to an attempt's log.
@@ -3039,7 +2973,6 @@ extension Comments {
     carillon.v1.WorkerService.ReportRun Reports the start or the end of a run of a watched job. It needs no session, and a repeated report changes nothing. If the job is no longer watched, a run that started since makes it unhealthy.
     carillon.v1.WorkerService.Work Runs a worker's session over one bidirectional stream. The first request is a `Hello`, and the cluster sends each lease as soon as it grants it.
     carillon.v1.ZoneData Information about the cluster's time zone data.
-    carillon.v1.ZoneData.apply_time Use the time of the event `zones.updated`.
     carillon.v1.ZoneData.hash The hash of the data.
     carillon.v1.ZoneData.names The names of the time zones.
     carillon.v1.ZoneData.release The IANA release, such as `2026a`.

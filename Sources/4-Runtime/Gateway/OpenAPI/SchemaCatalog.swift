@@ -33,9 +33,6 @@ struct SchemaCatalog {
   /// Adds a field's description to its schema, with a note if the node rejects the field or some of
   /// its values.
   func describe(_ value: JSON, as field: Field, of type: MessageType, _ text: JSON?) -> JSON {
-    if field.options.isDeprecated {
-      return value.adding(["description": text, "deprecated": .bool(true)])
-    }
     guard written.contains(type.name) else { return value.adding(["description": text]) }
     guard case .enumeration(let index) = field.kind,
       case let names = schema.enums[index].valuesWithoutSince, !names.isEmpty
@@ -92,7 +89,7 @@ struct SchemaCatalog {
     var properties: [JSON.Member] = []
     for field in type.fields where !omitted.contains(where: { $0 === field }) {
       guard let spelling = type.spellings[field.jsonName], !spelling.isMilliseconds,
-        use != .answer || !field.options.isSealed
+        !field.options.isDeleted, use != .answer || !field.options.isSealed
       else { continue }
       let text = comment(on: "\(type.name).\(field.name)")
       properties.append(JSON.Member(field.jsonName, property(spelling, of: type, use, text)))
@@ -130,7 +127,6 @@ struct SchemaCatalog {
   ) -> JSON {
     var (value, description) = (value(of: spelling, use), description)
     let field = spelling.field
-    if field.options.isDeprecated { return describe(value, as: field, of: type, description) }
     guard use == .body else { return value.adding(["description": description]) }
     let isRequired = NodeFacts.requiredFields(of: type).contains { $0 === field }
     let alias = type.aliases.first { $0.parents.first ?? $0.field === field }
@@ -177,11 +173,8 @@ struct SchemaCatalog {
     case .enumeration(let index):
       let type = schema.enums[index]
       let name = Schema.shortName(type.name)
-      let note = "Deprecated values: \(type.deprecatedValues.joined(separator: ", "))."
-      made[name] = string.adding([
-        "enum": .strings(type.values.map(\.name)),
-        "description": type.deprecatedValues.isEmpty ? nil : .string(note),
-      ])
+      let names = type.values.map(\.name).filter { !type.deletedValues.contains($0) }
+      made[name] = string.adding(["enum": .strings(names)])
       return .reference("schemas", name)
     case .message(let index): return reference(to: schema.messages[index], use)
     }

@@ -35,8 +35,11 @@ enum VersionCheck {
   }
 
   static func failure(_ fields: [UnsupportedField], _ version: UInt32) -> Failure {
-    // An unknown enum number has always been an invalid argument, and clients may rely on that.
-    let areInvalid = fields.allSatisfy { $0.cause == .unknown && $0.value != nil }
+    // A deleted field and an unknown enum number are the caller's mistakes.
+    let areInvalid = fields.allSatisfy { field in
+      if case .deleted = field.cause { return true }
+      return field.cause == .unknown && field.value != nil
+    }
     var sentences: [String] = []
     let unsupported = fields.filter { $0.cause == .unsupported }
     if !unsupported.isEmpty {
@@ -48,14 +51,11 @@ enum VersionCheck {
         "this release does not recognize \(list(unknown)): omit it, or upgrade the cluster first")
     }
     for field in fields {
-      if case .deprecated(let reason) = field.cause {
-        sentences.append(
-          "\(name(field)) is deprecated. \(reason.hasSuffix(".") ? reason.dropLast() : reason[...])"
-        )
+      if case .deleted(let advice) = field.cause {
+        sentences.append("\(field.path) was removed. \(advice.dropLast())")
       }
       guard case .newer(let since) = field.cause else { continue }
       sentences.append("\(name(field)) \(newer(since, version))")
-      if field.path.hasSuffix("edition") { sentences.append("this cluster has no editions yet") }
     }
     // If an upgrade alone would make the request valid, the caller has not made a mistake.
     let needed = fields.compactMap { field -> UInt32? in
@@ -81,7 +81,7 @@ enum VersionCheck {
     let subject = field.value.map { "\($0): " } ?? ""
     return switch field.cause {
     case .unsupported: "\(subject)not supported by this release"
-    case .deprecated(let reason): "\(subject)deprecated. \(reason)"
+    case .deleted(let advice): "was removed. \(advice)"
     case .newer(let since): "\(subject)requires machine version \(since)"
     case .unknown: "\(subject)not recognized by this release"
     case .malformed: "not valid protobuf"

@@ -229,9 +229,6 @@ struct HandlerPlan: Sendable {
     set("CARILLON_SCHEDULE", lease.schedule.isEmpty ? lease.due?.schedule ?? "" : lease.schedule)
     set("CARILLON_DUE", lease.due?.dueTime)
     set("CARILLON_JITTERED_DUE", lease.due?.jitteredTime)
-    set("CARILLON_RANGE_START", lease.due?.range?.startTime)
-    set("CARILLON_RANGE_END", lease.due?.range?.endTime)
-    set("CARILLON_PREVIOUS_SUCCESS", lease.due?.previousSuccessTime)
     set("CARILLON_BACKFILL", lease.due?.backfill ?? "")
     set(
       "CARILLON_LAST_OUTCOME",
@@ -255,13 +252,12 @@ struct HandlerPlan: Sendable {
     set("CARILLON_EVENT_NAME", eventName)
     set("CARILLON_CORRELATION", lease.correlation)
     set("TRACEPARENT", lease.trace?.traceparent ?? "")
-    set("TRACESTATE", lease.trace?.tracestate ?? "")
     return variables
   }
 
   /// The name of the event that started the attempt. A listener's payload is that event.
   private var eventName: String {
-    guard lease.eventName.isEmpty, !lease.event.isEmpty else { return lease.eventName }
+    guard !lease.event.isEmpty else { return "" }
     return (try? JSON(parsing: lease.payload))?["event"]?.text ?? ""
   }
 

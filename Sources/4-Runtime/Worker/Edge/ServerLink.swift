@@ -120,10 +120,6 @@ final class ServerLink {
     channel.suspect(index)
   }
 
-  func prefer(_ address: String) {
-    if let address = Address(address) { channel.prefer(address) }
-  }
-
   func close() {
     generation += 1
     let old = call

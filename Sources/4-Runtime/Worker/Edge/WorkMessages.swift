@@ -138,11 +138,9 @@ extension WorkResponse {
       return .welcome(
         WorkerInput.Welcome(
           session: welcome.session, ttl: welcome.ttl ?? .seconds(10),
-          stillHeld: Set(welcome.stillHeld.map(\.token)), lastAnswered: welcome.lastAnswered,
-          logBudget: welcome.logBudgetBytes, isDraining: welcome.draining))
+          stillHeld: Set(welcome.stillHeld.map(\.token)), isDraining: welcome.draining))
     case .drain(let drain):
       return .drained(until: drain.deadlineTime.map { now + ($0 - wall) })
-    case .redirect(let redirect): return .redirect(address: redirect.address)
     case nil: return nil
     }
   }

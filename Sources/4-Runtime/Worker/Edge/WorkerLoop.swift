@@ -328,7 +328,6 @@ public final class WorkerLoop {
     case .measure: server.measure()
     case .keepAlive(let request, let beat, let timeout):
       server.keepAlive(request, beat: beat, timeout: timeout)
-    case .prefer(let address): server.prefer(address)
     case .send(let message):
       // The cluster must know what the worker can run before it grants any lease.
       if case .credit = message.body { capabilities.announceIfDifferent() }

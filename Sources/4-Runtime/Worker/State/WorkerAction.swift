@@ -9,8 +9,6 @@ enum WorkerAction: Hashable, Sendable {
   case connect
   /// Abandon the stream, and use another address next time.
   case disconnect
-  /// Prefer this address for calls from now on.
-  case prefer(String)
   case send(WorkerMessage)
   /// Read the counters of the stream's connection. The result arrives as `measured`.
   case measure

@@ -24,7 +24,6 @@ enum WorkerInput: Hashable, Sendable {
   case keptAlive(beat: UInt64)
   /// The total bytes of the stream's TCP connection, and whether it has output waiting.
   case measured(acknowledged: UInt64, received: UInt64, isSending: Bool)
-  case redirect(address: String)
   /// An operator is draining this worker. The cluster grants no more leases, and attempts that are
   /// still running at `until` are interrupted. Nil keeps the previous deadline. The session stays
   /// open, so that the drain can be cancelled.
@@ -67,9 +66,6 @@ enum WorkerInput: Hashable, Sendable {
     var ttl: TimeSpan
     /// The tokens of the leases in `Hello` that this worker still holds.
     var stillHeld: Set<UInt64> = []
-    var lastAnswered: UInt64 = 0
-    /// The maximum number of log bytes in flight. Zero selects the default.
-    var logBudget: UInt64 = 0
     var isDraining = false
   }
 

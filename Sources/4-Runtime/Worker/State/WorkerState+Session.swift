@@ -33,7 +33,6 @@ extension WorkerState {
     ttl = welcome.ttl
     missedWelcomes = 0
     if (now - since) * 4 > beatTimeout { stuckStreams = 0 }
-    if welcome.logBudget > 0 { logBudget = welcome.logBudget }
     (beats, lastTraffic, slowUntil) = ([], nil, .zero)
     knownCredit = 0
     nextBeatTime = now + TimeSpan(microseconds: ttl.microseconds / 3)
@@ -50,10 +49,6 @@ extension WorkerState {
       && !welcome.stillHeld.contains(attempts[index].grant.token)
     {
       killVoid(index, &actions)
-    }
-    for pending in changes where pending.sequence <= welcome.lastAnswered {
-      // The server responded to this change, but the response was lost with the stream.
-      removeAnswered(pending.sequence, &actions)
     }
     let alive = Set(attempts.filter { $0.stop != .void }.map(\.grant.token))
     drop { !alive.contains($0.token) && !$0.isEnd }

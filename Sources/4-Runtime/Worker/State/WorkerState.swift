@@ -150,7 +150,7 @@ struct WorkerState: Sendable {
   /// The number of slots occupied by in-process handlers that are still running after their
   /// attempts ended.
   var blockedSlots = 0
-  var logBudget: UInt64
+  let logBudget: UInt64
   /// The total size of the log parts in `changes`, in bytes on the wire.
   var logBytesInFlight: UInt64 = 0
   /// The index of the attempt whose log was sent last. The following attempt has the next turn.
@@ -216,11 +216,6 @@ struct WorkerState: Sendable {
     case .keptAlive(let beat): confirm(beat, &actions)
     case .measured(let acknowledged, let received, let isSending):
       measured((acknowledged, received), isSending, now, &actions)
-    case .redirect(let address):
-      actions.append(.prefer(address))
-      actions.append(.disconnect)
-      if link == .open { actions.append(.note("redirected to \(address)")) }
-      waitToReconnect(.zero, now)
     case .closed(let reason, let isExpired, let refusal):
       closed(reason, isExpired, refusal, now, &actions)
     case .report(let report): self.report(report, now, wall, &actions)

@@ -83,7 +83,6 @@ enum MemberText {
     case .follower: role = "follower"
     case .candidate: role = "candidate"
     case .learner: role = "learner"
-    case .outside: role = "outside"
     case .leaving: role = "leaving"
     case .announced:
       return member.replaces == 0 ? "announced" : "announced for \(id(member.replaces))"

@@ -218,7 +218,7 @@ actor LabWorker {
       for result in results.results { answered(result) }
       credit()
     case .beat: confirmed = System.now
-    case .drain, .redirect, .cancel, nil: break
+    case .drain, .cancel, nil: break
     }
   }
 

@@ -236,7 +236,7 @@ struct NeighboursRun: Sendable {
   private func leader(_ client: Client) async throws -> Address {
     let status = try await status(client)
     guard let member = status.members.first(where: { $0.name == status.leader }),
-      let address = Address(member.clientAddress.isEmpty ? member.address : member.clientAddress)
+      let address = Address(member.address)
     else { throw BenchFailure("the cluster reports no leader") }
     return address
   }

@@ -90,11 +90,7 @@ final class FakeCluster: Sendable {
       switch request.message {
       case .hello(let hello):
         hellos.append(hello)
-        send(
-          .welcome(
-            Welcome(
-              session: "S1", ttl: ttl, stillHeld: hello.held,
-              lastAnswered: answered)))
+        send(.welcome(Welcome(session: "S1", ttl: ttl, stillHeld: hello.held)))
       case .credit(let more):
         // Grants that the worker has not received yet are still on their way.
         let inFlight = UInt32(sentGrants.count { $0 > request.lastGrant })

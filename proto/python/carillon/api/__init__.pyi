@@ -101,8 +101,6 @@ class Warning(_Message):
     MEMBER_IMPAIRED: _b.int
     SLOW_SYNCS: _b.int
     UNDONE_BY_SYNC: _b.int
-    RISKY_DEFAULT: _b.int
-    EDITION_REMOVED: _b.int
     HOSTS_OMITTED: _b.int
     HOSTS_DIFFER: _b.int
     REBOOT_NOT_EXPECTED: _b.int
@@ -117,6 +115,7 @@ class Warning(_Message):
     SCHEDULE_VALUES_DIFFER: _b.int
     OTHER_SUCCESS: _b.int
     OUTCOME_UNKNOWN: _b.int
+    CHANGED_BY_UPGRADE: _b.int
     code: _b.int
     subjects: _containers.RepeatedScalarFieldContainer[_b.str]
     message: _b.str
@@ -551,9 +550,11 @@ class CreateTokenRequest(_Message):
     ) -> None: ...
 class CreateTokenResponse(_Message):
     token: _api.Token
+    secret: _b.str
     binding: _api.Binding
     def __init__(_self, *,
         token: _api.Token | _b.dict[_b.str, _t.Any] | None = ...,
+        secret: _b.str | None = ...,
         binding: _api.Binding | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 class ListTokensRequest(_Message):
@@ -1153,9 +1154,6 @@ class Operation(_Message):
     REPRIORITIZE: _b.int
     BACKFILL: _b.int
     REPLAY: _b.int
-    RETENTION: _b.int
-    DELETE: _b.int
-    MAKE_UP: _b.int
     State: _Enum
     STATE_UNSPECIFIED: _b.int
     RUNNING: _b.int
@@ -1266,6 +1264,473 @@ class WaitOperationRequest(_Message):
         operation: _b.str | None = ...,
     ) -> None: ...
 
+# carillon/v1/schedules.proto
+class Schedule(_Message):
+    Overlap: _Enum
+    OVERLAP_UNSPECIFIED: _b.int
+    ALLOW: _b.int
+    SKIP: _b.int
+    BUFFER_ONE: _b.int
+    BUFFER_ALL: _b.int
+    CANCEL_OTHER: _b.int
+    TERMINATE_OTHER: _b.int
+    CatchUp: _Enum
+    CATCH_UP_UNSPECIFIED: _b.int
+    LATEST: _b.int
+    EACH: _b.int
+    NOTHING: _b.int
+    name: _b.str
+    id: _b.str
+    version: _b.int
+    job: _b.str
+    cron: _b.str
+    interval: _api.Interval
+    at_time: _timestamp.Timestamp
+    zone: _b.str
+    enabled: _b.bool
+    overlap: _b.int
+    catch_up: _b.int
+    payload: _b.bytes
+    content_type: _b.str
+    description: _b.str
+    create_time: _timestamp.Timestamp
+    update_time: _timestamp.Timestamp
+    labels: _t.MutableMapping[_b.str, _b.str]
+    creator: _b.str
+    start_time: _timestamp.Timestamp
+    end_time: _timestamp.Timestamp
+    max_runs: _b.int
+    exclusions: _containers.RepeatedCompositeFieldContainer[_api.ExclusionWindow]
+    calendars: _containers.RepeatedScalarFieldContainer[_b.str]
+    jitter: _duration.Duration
+    spread: _duration.Duration
+    buffer_limit: _b.int
+    catch_up_window: _duration.Duration
+    catch_up_limit: _b.int
+    lateness: _duration.Duration
+    pause_on_failure: _b.bool
+    queue: _b.str
+    priority: _b.int
+    pause: _api.Pause
+    next_run_time: _timestamp.Timestamp
+    last_run_time: _timestamp.Timestamp
+    last_execution: _b.str
+    runs: _b.int
+    skips: _b.int
+    missed: _b.int
+    buffered: _b.int
+    skipped_times: _containers.RepeatedCompositeFieldContainer[_timestamp.Timestamp]
+    skip_next: _b.int
+    to_be_computed: _b.bool
+    warnings: _containers.RepeatedScalarFieldContainer[_b.str]
+    live_executions: _b.int
+    next_run_skipped: _b.bool
+    authors: _containers.RepeatedScalarFieldContainer[_b.str]
+    def __init__(_self, *,
+        name: _b.str | None = ...,
+        id: _b.str | None = ...,
+        version: _b.int | None = ...,
+        job: _b.str | None = ...,
+        cron: _b.str | None = ...,
+        interval: _api.Interval | _b.dict[_b.str, _t.Any] | None = ...,
+        at_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        zone: _b.str | None = ...,
+        enabled: _b.bool | None = ...,
+        overlap: _b.int | _b.str | None = ...,
+        catch_up: _b.int | _b.str | None = ...,
+        payload: _b.bytes | None = ...,
+        content_type: _b.str | None = ...,
+        description: _b.str | None = ...,
+        create_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        update_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        labels: _t.Mapping[_b.str, _b.str] | None = ...,
+        creator: _b.str | None = ...,
+        start_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        end_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        max_runs: _b.int | None = ...,
+        exclusions: _t.Iterable[_api.ExclusionWindow | _b.dict[_b.str, _t.Any]] | None = ...,
+        calendars: _t.Iterable[_b.str] | None = ...,
+        jitter: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        spread: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        buffer_limit: _b.int | None = ...,
+        catch_up_window: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        catch_up_limit: _b.int | None = ...,
+        lateness: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        pause_on_failure: _b.bool | None = ...,
+        queue: _b.str | None = ...,
+        priority: _b.int | None = ...,
+        pause: _api.Pause | _b.dict[_b.str, _t.Any] | None = ...,
+        next_run_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        last_run_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        last_execution: _b.str | None = ...,
+        runs: _b.int | None = ...,
+        skips: _b.int | None = ...,
+        missed: _b.int | None = ...,
+        buffered: _b.int | None = ...,
+        skipped_times: _t.Iterable[_timestamp.Timestamp | _b.dict[_b.str, _t.Any]] | None = ...,
+        skip_next: _b.int | None = ...,
+        to_be_computed: _b.bool | None = ...,
+        warnings: _t.Iterable[_b.str] | None = ...,
+        live_executions: _b.int | None = ...,
+        next_run_skipped: _b.bool | None = ...,
+        authors: _t.Iterable[_b.str] | None = ...,
+    ) -> None: ...
+class Interval(_Message):
+    Unit: _Enum
+    UNIT_UNSPECIFIED: _b.int
+    SECOND: _b.int
+    MINUTE: _b.int
+    HOUR: _b.int
+    DAY: _b.int
+    WEEK: _b.int
+    MONTH: _b.int
+    YEAR: _b.int
+    every: _b.int
+    unit: _b.int
+    anchor_time: _timestamp.Timestamp
+    def __init__(_self, *,
+        every: _b.int | None = ...,
+        unit: _b.int | _b.str | None = ...,
+        anchor_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+    ) -> None: ...
+class Pause(_Message):
+    note: _b.str
+    author: _b.str
+    start_time: _timestamp.Timestamp
+    until_time: _timestamp.Timestamp
+    permanent: _b.bool
+    def __init__(_self, *,
+        note: _b.str | None = ...,
+        author: _b.str | None = ...,
+        start_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        until_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        permanent: _b.bool | None = ...,
+    ) -> None: ...
+class CreateScheduleRequest(_Message):
+    schedule: _api.Schedule
+    validate_only: _b.bool
+    def __init__(_self, *,
+        schedule: _api.Schedule | _b.dict[_b.str, _t.Any] | None = ...,
+        validate_only: _b.bool | None = ...,
+    ) -> None: ...
+class GetScheduleRequest(_Message):
+    schedule: _b.str
+    def __init__(_self, *,
+        schedule: _b.str | None = ...,
+    ) -> None: ...
+class ListSchedulesRequest(_Message):
+    page_size: _b.int
+    page_token: _b.str
+    filter: _b.str
+    order_by: _b.str
+    job: _b.str
+    def __init__(_self, *,
+        page_size: _b.int | None = ...,
+        page_token: _b.str | None = ...,
+        filter: _b.str | None = ...,
+        order_by: _b.str | None = ...,
+        job: _b.str | None = ...,
+    ) -> None: ...
+class ListSchedulesResponse(_Message):
+    schedules: _containers.RepeatedCompositeFieldContainer[_api.Schedule]
+    next_page_token: _b.str
+    counts: _containers.RepeatedCompositeFieldContainer[_api.Count]
+    note: _api.ListNote
+    def __init__(_self, *,
+        schedules: _t.Iterable[_api.Schedule | _b.dict[_b.str, _t.Any]] | None = ...,
+        next_page_token: _b.str | None = ...,
+        counts: _t.Iterable[_api.Count | _b.dict[_b.str, _t.Any]] | None = ...,
+        note: _api.ListNote | _b.dict[_b.str, _t.Any] | None = ...,
+    ) -> None: ...
+class UpdateScheduleRequest(_Message):
+    schedule: _api.Schedule
+    update_mask: _field_mask.FieldMask
+    expected_version: _b.int
+    validate_only: _b.bool
+    def __init__(_self, *,
+        schedule: _api.Schedule | _b.dict[_b.str, _t.Any] | None = ...,
+        update_mask: _field_mask.FieldMask | _b.dict[_b.str, _t.Any] | None = ...,
+        expected_version: _b.int | None = ...,
+        validate_only: _b.bool | None = ...,
+    ) -> None: ...
+class DeleteScheduleRequest(_Message):
+    schedule: _b.str
+    expected_version: _b.int
+    validate_only: _b.bool
+    def __init__(_self, *,
+        schedule: _b.str | None = ...,
+        expected_version: _b.int | None = ...,
+        validate_only: _b.bool | None = ...,
+    ) -> None: ...
+class PauseScheduleRequest(_Message):
+    schedule: _b.str
+    note: _b.str
+    until_time: _timestamp.Timestamp
+    permanent: _b.bool
+    def __init__(_self, *,
+        schedule: _b.str | None = ...,
+        note: _b.str | None = ...,
+        until_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        permanent: _b.bool | None = ...,
+    ) -> None: ...
+class ResumeScheduleRequest(_Message):
+    schedule: _b.str
+    def __init__(_self, *,
+        schedule: _b.str | None = ...,
+    ) -> None: ...
+class TriggerScheduleRequest(_Message):
+    schedule: _b.str
+    overlap: _b.int
+    payload: _b.bytes
+    content_type: _b.str
+    def __init__(_self, *,
+        schedule: _b.str | None = ...,
+        overlap: _b.int | _b.str | None = ...,
+        payload: _b.bytes | None = ...,
+        content_type: _b.str | None = ...,
+    ) -> None: ...
+class TriggerScheduleResponse(_Message):
+    execution: _b.str
+    skipped: _b.bool
+    reason: _b.str
+    def __init__(_self, *,
+        execution: _b.str | None = ...,
+        skipped: _b.bool | None = ...,
+        reason: _b.str | None = ...,
+    ) -> None: ...
+class SkipDueTimesRequest(_Message):
+    schedule: _b.str
+    count: _b.int
+    due_times: _containers.RepeatedCompositeFieldContainer[_timestamp.Timestamp]
+    undo: _b.bool
+    def __init__(_self, *,
+        schedule: _b.str | None = ...,
+        count: _b.int | None = ...,
+        due_times: _t.Iterable[_timestamp.Timestamp | _b.dict[_b.str, _t.Any]] | None = ...,
+        undo: _b.bool | None = ...,
+    ) -> None: ...
+class ForecastRequest(_Message):
+    range: _api.TimeRange
+    filter: _b.str
+    page_size: _b.int
+    page_token: _b.str
+    def __init__(_self, *,
+        range: _api.TimeRange | _b.dict[_b.str, _t.Any] | None = ...,
+        filter: _b.str | None = ...,
+        page_size: _b.int | None = ...,
+        page_token: _b.str | None = ...,
+    ) -> None: ...
+class ForecastResponse(_Message):
+    Outlook: _Enum
+    OUTLOOK_UNSPECIFIED: _b.int
+    EXPECTED: _b.int
+    EXCLUDED: _b.int
+    SUSPENDED: _b.int
+    class Item(_Message):
+        schedule: _b.str
+        job: _b.str
+        due_time: _timestamp.Timestamp
+        usual_duration: _duration.Duration
+        note: _b.str
+        skipped: _b.bool
+        zone: _b.str
+        outlook: _b.int
+        def __init__(_self, *,
+            schedule: _b.str | None = ...,
+            job: _b.str | None = ...,
+            due_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+            usual_duration: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+            note: _b.str | None = ...,
+            skipped: _b.bool | None = ...,
+            zone: _b.str | None = ...,
+            outlook: _b.int | _b.str | None = ...,
+        ) -> None: ...
+    items: _containers.RepeatedCompositeFieldContainer[_api.ForecastResponse.Item]
+    next_page_token: _b.str
+    def __init__(_self, *,
+        items: _t.Iterable[_api.ForecastResponse.Item | _b.dict[_b.str, _t.Any]] | None = ...,
+        next_page_token: _b.str | None = ...,
+    ) -> None: ...
+class BackfillScheduleRequest(_Message):
+    schedule: _b.str
+    range: _api.TimeRange
+    overlap: _b.int
+    rate: _api.RateLimit
+    validate_only: _b.bool
+    skip: _b.str
+    stop_on_failure: _b.bool
+    def __init__(_self, *,
+        schedule: _b.str | None = ...,
+        range: _api.TimeRange | _b.dict[_b.str, _t.Any] | None = ...,
+        overlap: _b.int | _b.str | None = ...,
+        rate: _api.RateLimit | _b.dict[_b.str, _t.Any] | None = ...,
+        validate_only: _b.bool | None = ...,
+        skip: _b.str | None = ...,
+        stop_on_failure: _b.bool | None = ...,
+    ) -> None: ...
+class PreviewScheduleRequest(_Message):
+    schedule: _b.str
+    definition: _api.Schedule
+    after_time: _timestamp.Timestamp
+    count: _b.int
+    def __init__(_self, *,
+        schedule: _b.str | None = ...,
+        definition: _api.Schedule | _b.dict[_b.str, _t.Any] | None = ...,
+        after_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        count: _b.int | None = ...,
+    ) -> None: ...
+class PreviewScheduleResponse(_Message):
+    class Item(_Message):
+        due_time: _timestamp.Timestamp
+        local: _b.str
+        note: _b.str
+        utc_offset: _duration.Duration
+        def __init__(_self, *,
+            due_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+            local: _b.str | None = ...,
+            note: _b.str | None = ...,
+            utc_offset: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        ) -> None: ...
+    items: _containers.RepeatedCompositeFieldContainer[_api.PreviewScheduleResponse.Item]
+    words: _b.str
+    ends: _b.bool
+    warnings: _containers.RepeatedScalarFieldContainer[_b.str]
+    def __init__(_self, *,
+        items: _t.Iterable[_api.PreviewScheduleResponse.Item | _b.dict[_b.str, _t.Any]] | None = ...,
+        words: _b.str | None = ...,
+        ends: _b.bool | None = ...,
+        warnings: _t.Iterable[_b.str] | None = ...,
+    ) -> None: ...
+class Skip(_Message):
+    Reason: _Enum
+    REASON_UNSPECIFIED: _b.int
+    OVERLAP: _b.int
+    BUFFER_FULL: _b.int
+    PAUSED: _b.int
+    MISSED: _b.int
+    FROZEN: _b.int
+    EXCLUDED: _b.int
+    ASKED: _b.int
+    DISABLED: _b.int
+    HELD: _b.int
+    QUEUE_FULL: _b.int
+    ALREADY_RAN: _b.int
+    id: _b.str
+    schedule: _b.str
+    range: _api.TimeRange
+    count: _b.int
+    reason: _b.int
+    on: _b.str
+    made_up_by: _b.str
+    record_time: _timestamp.Timestamp
+    def __init__(_self, *,
+        id: _b.str | None = ...,
+        schedule: _b.str | None = ...,
+        range: _api.TimeRange | _b.dict[_b.str, _t.Any] | None = ...,
+        count: _b.int | None = ...,
+        reason: _b.int | _b.str | None = ...,
+        on: _b.str | None = ...,
+        made_up_by: _b.str | None = ...,
+        record_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+    ) -> None: ...
+class ListSkipsRequest(_Message):
+    page_size: _b.int
+    page_token: _b.str
+    filter: _b.str
+    order_by: _b.str
+    schedule: _b.str
+    def __init__(_self, *,
+        page_size: _b.int | None = ...,
+        page_token: _b.str | None = ...,
+        filter: _b.str | None = ...,
+        order_by: _b.str | None = ...,
+        schedule: _b.str | None = ...,
+    ) -> None: ...
+class ListSkipsResponse(_Message):
+    skips: _containers.RepeatedCompositeFieldContainer[_api.Skip]
+    next_page_token: _b.str
+    def __init__(_self, *,
+        skips: _t.Iterable[_api.Skip | _b.dict[_b.str, _t.Any]] | None = ...,
+        next_page_token: _b.str | None = ...,
+    ) -> None: ...
+class Calendar(_Message):
+    name: _b.str
+    id: _b.str
+    version: _b.int
+    description: _b.str
+    zone: _b.str
+    days: _containers.RepeatedScalarFieldContainer[_b.str]
+    windows: _containers.RepeatedCompositeFieldContainer[_api.ExclusionWindow]
+    create_time: _timestamp.Timestamp
+    update_time: _timestamp.Timestamp
+    labels: _t.MutableMapping[_b.str, _b.str]
+    creator: _b.str
+    schedules: _containers.RepeatedScalarFieldContainer[_b.str]
+    def __init__(_self, *,
+        name: _b.str | None = ...,
+        id: _b.str | None = ...,
+        version: _b.int | None = ...,
+        description: _b.str | None = ...,
+        zone: _b.str | None = ...,
+        days: _t.Iterable[_b.str] | None = ...,
+        windows: _t.Iterable[_api.ExclusionWindow | _b.dict[_b.str, _t.Any]] | None = ...,
+        create_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        update_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        labels: _t.Mapping[_b.str, _b.str] | None = ...,
+        creator: _b.str | None = ...,
+        schedules: _t.Iterable[_b.str] | None = ...,
+    ) -> None: ...
+class CreateCalendarRequest(_Message):
+    calendar: _api.Calendar
+    validate_only: _b.bool
+    def __init__(_self, *,
+        calendar: _api.Calendar | _b.dict[_b.str, _t.Any] | None = ...,
+        validate_only: _b.bool | None = ...,
+    ) -> None: ...
+class GetCalendarRequest(_Message):
+    calendar: _b.str
+    def __init__(_self, *,
+        calendar: _b.str | None = ...,
+    ) -> None: ...
+class ListCalendarsRequest(_Message):
+    page_size: _b.int
+    page_token: _b.str
+    filter: _b.str
+    order_by: _b.str
+    def __init__(_self, *,
+        page_size: _b.int | None = ...,
+        page_token: _b.str | None = ...,
+        filter: _b.str | None = ...,
+        order_by: _b.str | None = ...,
+    ) -> None: ...
+class ListCalendarsResponse(_Message):
+    calendars: _containers.RepeatedCompositeFieldContainer[_api.Calendar]
+    next_page_token: _b.str
+    def __init__(_self, *,
+        calendars: _t.Iterable[_api.Calendar | _b.dict[_b.str, _t.Any]] | None = ...,
+        next_page_token: _b.str | None = ...,
+    ) -> None: ...
+class UpdateCalendarRequest(_Message):
+    calendar: _api.Calendar
+    update_mask: _field_mask.FieldMask
+    expected_version: _b.int
+    validate_only: _b.bool
+    def __init__(_self, *,
+        calendar: _api.Calendar | _b.dict[_b.str, _t.Any] | None = ...,
+        update_mask: _field_mask.FieldMask | _b.dict[_b.str, _t.Any] | None = ...,
+        expected_version: _b.int | None = ...,
+        validate_only: _b.bool | None = ...,
+    ) -> None: ...
+class DeleteCalendarRequest(_Message):
+    calendar: _b.str
+    expected_version: _b.int
+    validate_only: _b.bool
+    def __init__(_self, *,
+        calendar: _b.str | None = ...,
+        expected_version: _b.int | None = ...,
+        validate_only: _b.bool | None = ...,
+    ) -> None: ...
+
 # carillon/v1/executions.proto
 class Execution(_Message):
     State: _Enum
@@ -1293,7 +1758,6 @@ class Execution(_Message):
     PARENT: _b.int
     REQUEUE: _b.int
     BACKFILL: _b.int
-    REPLAY: _b.int
     HANDLER: _b.int
     BOOT: _b.int
     id: _b.str
@@ -2338,473 +2802,6 @@ class ExecutionChanges(_Message):
         incomplete: _b.bool | None = ...,
     ) -> None: ...
 
-# carillon/v1/schedules.proto
-class Schedule(_Message):
-    Overlap: _Enum
-    OVERLAP_UNSPECIFIED: _b.int
-    ALLOW: _b.int
-    SKIP: _b.int
-    BUFFER_ONE: _b.int
-    BUFFER_ALL: _b.int
-    CANCEL_OTHER: _b.int
-    TERMINATE_OTHER: _b.int
-    CatchUp: _Enum
-    CATCH_UP_UNSPECIFIED: _b.int
-    LATEST: _b.int
-    EACH: _b.int
-    NOTHING: _b.int
-    name: _b.str
-    id: _b.str
-    version: _b.int
-    job: _b.str
-    cron: _b.str
-    interval: _api.Interval
-    at_time: _timestamp.Timestamp
-    zone: _b.str
-    enabled: _b.bool
-    overlap: _b.int
-    catch_up: _b.int
-    payload: _b.bytes
-    content_type: _b.str
-    description: _b.str
-    create_time: _timestamp.Timestamp
-    update_time: _timestamp.Timestamp
-    labels: _t.MutableMapping[_b.str, _b.str]
-    creator: _b.str
-    start_time: _timestamp.Timestamp
-    end_time: _timestamp.Timestamp
-    max_runs: _b.int
-    exclusions: _containers.RepeatedCompositeFieldContainer[_api.ExclusionWindow]
-    calendars: _containers.RepeatedScalarFieldContainer[_b.str]
-    jitter: _duration.Duration
-    spread: _duration.Duration
-    buffer_limit: _b.int
-    catch_up_window: _duration.Duration
-    catch_up_limit: _b.int
-    lateness: _duration.Duration
-    pause_on_failure: _b.bool
-    queue: _b.str
-    priority: _b.int
-    pause: _api.Pause
-    next_run_time: _timestamp.Timestamp
-    last_run_time: _timestamp.Timestamp
-    last_execution: _b.str
-    runs: _b.int
-    skips: _b.int
-    missed: _b.int
-    buffered: _b.int
-    skipped_times: _containers.RepeatedCompositeFieldContainer[_timestamp.Timestamp]
-    skip_next: _b.int
-    to_be_computed: _b.bool
-    warnings: _containers.RepeatedScalarFieldContainer[_b.str]
-    live_executions: _b.int
-    next_run_skipped: _b.bool
-    authors: _containers.RepeatedScalarFieldContainer[_b.str]
-    def __init__(_self, *,
-        name: _b.str | None = ...,
-        id: _b.str | None = ...,
-        version: _b.int | None = ...,
-        job: _b.str | None = ...,
-        cron: _b.str | None = ...,
-        interval: _api.Interval | _b.dict[_b.str, _t.Any] | None = ...,
-        at_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
-        zone: _b.str | None = ...,
-        enabled: _b.bool | None = ...,
-        overlap: _b.int | _b.str | None = ...,
-        catch_up: _b.int | _b.str | None = ...,
-        payload: _b.bytes | None = ...,
-        content_type: _b.str | None = ...,
-        description: _b.str | None = ...,
-        create_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
-        update_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
-        labels: _t.Mapping[_b.str, _b.str] | None = ...,
-        creator: _b.str | None = ...,
-        start_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
-        end_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
-        max_runs: _b.int | None = ...,
-        exclusions: _t.Iterable[_api.ExclusionWindow | _b.dict[_b.str, _t.Any]] | None = ...,
-        calendars: _t.Iterable[_b.str] | None = ...,
-        jitter: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
-        spread: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
-        buffer_limit: _b.int | None = ...,
-        catch_up_window: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
-        catch_up_limit: _b.int | None = ...,
-        lateness: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
-        pause_on_failure: _b.bool | None = ...,
-        queue: _b.str | None = ...,
-        priority: _b.int | None = ...,
-        pause: _api.Pause | _b.dict[_b.str, _t.Any] | None = ...,
-        next_run_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
-        last_run_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
-        last_execution: _b.str | None = ...,
-        runs: _b.int | None = ...,
-        skips: _b.int | None = ...,
-        missed: _b.int | None = ...,
-        buffered: _b.int | None = ...,
-        skipped_times: _t.Iterable[_timestamp.Timestamp | _b.dict[_b.str, _t.Any]] | None = ...,
-        skip_next: _b.int | None = ...,
-        to_be_computed: _b.bool | None = ...,
-        warnings: _t.Iterable[_b.str] | None = ...,
-        live_executions: _b.int | None = ...,
-        next_run_skipped: _b.bool | None = ...,
-        authors: _t.Iterable[_b.str] | None = ...,
-    ) -> None: ...
-class Interval(_Message):
-    Unit: _Enum
-    UNIT_UNSPECIFIED: _b.int
-    SECOND: _b.int
-    MINUTE: _b.int
-    HOUR: _b.int
-    DAY: _b.int
-    WEEK: _b.int
-    MONTH: _b.int
-    YEAR: _b.int
-    every: _b.int
-    unit: _b.int
-    anchor_time: _timestamp.Timestamp
-    def __init__(_self, *,
-        every: _b.int | None = ...,
-        unit: _b.int | _b.str | None = ...,
-        anchor_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
-    ) -> None: ...
-class Pause(_Message):
-    note: _b.str
-    author: _b.str
-    start_time: _timestamp.Timestamp
-    until_time: _timestamp.Timestamp
-    permanent: _b.bool
-    def __init__(_self, *,
-        note: _b.str | None = ...,
-        author: _b.str | None = ...,
-        start_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
-        until_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
-        permanent: _b.bool | None = ...,
-    ) -> None: ...
-class CreateScheduleRequest(_Message):
-    schedule: _api.Schedule
-    validate_only: _b.bool
-    def __init__(_self, *,
-        schedule: _api.Schedule | _b.dict[_b.str, _t.Any] | None = ...,
-        validate_only: _b.bool | None = ...,
-    ) -> None: ...
-class GetScheduleRequest(_Message):
-    schedule: _b.str
-    def __init__(_self, *,
-        schedule: _b.str | None = ...,
-    ) -> None: ...
-class ListSchedulesRequest(_Message):
-    page_size: _b.int
-    page_token: _b.str
-    filter: _b.str
-    order_by: _b.str
-    job: _b.str
-    def __init__(_self, *,
-        page_size: _b.int | None = ...,
-        page_token: _b.str | None = ...,
-        filter: _b.str | None = ...,
-        order_by: _b.str | None = ...,
-        job: _b.str | None = ...,
-    ) -> None: ...
-class ListSchedulesResponse(_Message):
-    schedules: _containers.RepeatedCompositeFieldContainer[_api.Schedule]
-    next_page_token: _b.str
-    counts: _containers.RepeatedCompositeFieldContainer[_api.Count]
-    note: _api.ListNote
-    def __init__(_self, *,
-        schedules: _t.Iterable[_api.Schedule | _b.dict[_b.str, _t.Any]] | None = ...,
-        next_page_token: _b.str | None = ...,
-        counts: _t.Iterable[_api.Count | _b.dict[_b.str, _t.Any]] | None = ...,
-        note: _api.ListNote | _b.dict[_b.str, _t.Any] | None = ...,
-    ) -> None: ...
-class UpdateScheduleRequest(_Message):
-    schedule: _api.Schedule
-    update_mask: _field_mask.FieldMask
-    expected_version: _b.int
-    validate_only: _b.bool
-    def __init__(_self, *,
-        schedule: _api.Schedule | _b.dict[_b.str, _t.Any] | None = ...,
-        update_mask: _field_mask.FieldMask | _b.dict[_b.str, _t.Any] | None = ...,
-        expected_version: _b.int | None = ...,
-        validate_only: _b.bool | None = ...,
-    ) -> None: ...
-class DeleteScheduleRequest(_Message):
-    schedule: _b.str
-    expected_version: _b.int
-    validate_only: _b.bool
-    def __init__(_self, *,
-        schedule: _b.str | None = ...,
-        expected_version: _b.int | None = ...,
-        validate_only: _b.bool | None = ...,
-    ) -> None: ...
-class PauseScheduleRequest(_Message):
-    schedule: _b.str
-    note: _b.str
-    until_time: _timestamp.Timestamp
-    permanent: _b.bool
-    def __init__(_self, *,
-        schedule: _b.str | None = ...,
-        note: _b.str | None = ...,
-        until_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
-        permanent: _b.bool | None = ...,
-    ) -> None: ...
-class ResumeScheduleRequest(_Message):
-    schedule: _b.str
-    def __init__(_self, *,
-        schedule: _b.str | None = ...,
-    ) -> None: ...
-class TriggerScheduleRequest(_Message):
-    schedule: _b.str
-    overlap: _b.int
-    payload: _b.bytes
-    content_type: _b.str
-    def __init__(_self, *,
-        schedule: _b.str | None = ...,
-        overlap: _b.int | _b.str | None = ...,
-        payload: _b.bytes | None = ...,
-        content_type: _b.str | None = ...,
-    ) -> None: ...
-class TriggerScheduleResponse(_Message):
-    execution: _b.str
-    skipped: _b.bool
-    reason: _b.str
-    def __init__(_self, *,
-        execution: _b.str | None = ...,
-        skipped: _b.bool | None = ...,
-        reason: _b.str | None = ...,
-    ) -> None: ...
-class SkipDueTimesRequest(_Message):
-    schedule: _b.str
-    count: _b.int
-    due_times: _containers.RepeatedCompositeFieldContainer[_timestamp.Timestamp]
-    undo: _b.bool
-    def __init__(_self, *,
-        schedule: _b.str | None = ...,
-        count: _b.int | None = ...,
-        due_times: _t.Iterable[_timestamp.Timestamp | _b.dict[_b.str, _t.Any]] | None = ...,
-        undo: _b.bool | None = ...,
-    ) -> None: ...
-class ForecastRequest(_Message):
-    range: _api.TimeRange
-    filter: _b.str
-    page_size: _b.int
-    page_token: _b.str
-    def __init__(_self, *,
-        range: _api.TimeRange | _b.dict[_b.str, _t.Any] | None = ...,
-        filter: _b.str | None = ...,
-        page_size: _b.int | None = ...,
-        page_token: _b.str | None = ...,
-    ) -> None: ...
-class ForecastResponse(_Message):
-    Outlook: _Enum
-    OUTLOOK_UNSPECIFIED: _b.int
-    EXPECTED: _b.int
-    EXCLUDED: _b.int
-    SUSPENDED: _b.int
-    class Item(_Message):
-        schedule: _b.str
-        job: _b.str
-        due_time: _timestamp.Timestamp
-        usual_duration: _duration.Duration
-        note: _b.str
-        skipped: _b.bool
-        zone: _b.str
-        outlook: _b.int
-        def __init__(_self, *,
-            schedule: _b.str | None = ...,
-            job: _b.str | None = ...,
-            due_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
-            usual_duration: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
-            note: _b.str | None = ...,
-            skipped: _b.bool | None = ...,
-            zone: _b.str | None = ...,
-            outlook: _b.int | _b.str | None = ...,
-        ) -> None: ...
-    items: _containers.RepeatedCompositeFieldContainer[_api.ForecastResponse.Item]
-    next_page_token: _b.str
-    def __init__(_self, *,
-        items: _t.Iterable[_api.ForecastResponse.Item | _b.dict[_b.str, _t.Any]] | None = ...,
-        next_page_token: _b.str | None = ...,
-    ) -> None: ...
-class BackfillScheduleRequest(_Message):
-    schedule: _b.str
-    range: _api.TimeRange
-    overlap: _b.int
-    rate: _api.RateLimit
-    validate_only: _b.bool
-    skip: _b.str
-    stop_on_failure: _b.bool
-    def __init__(_self, *,
-        schedule: _b.str | None = ...,
-        range: _api.TimeRange | _b.dict[_b.str, _t.Any] | None = ...,
-        overlap: _b.int | _b.str | None = ...,
-        rate: _api.RateLimit | _b.dict[_b.str, _t.Any] | None = ...,
-        validate_only: _b.bool | None = ...,
-        skip: _b.str | None = ...,
-        stop_on_failure: _b.bool | None = ...,
-    ) -> None: ...
-class PreviewScheduleRequest(_Message):
-    schedule: _b.str
-    definition: _api.Schedule
-    after_time: _timestamp.Timestamp
-    count: _b.int
-    def __init__(_self, *,
-        schedule: _b.str | None = ...,
-        definition: _api.Schedule | _b.dict[_b.str, _t.Any] | None = ...,
-        after_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
-        count: _b.int | None = ...,
-    ) -> None: ...
-class PreviewScheduleResponse(_Message):
-    class Item(_Message):
-        due_time: _timestamp.Timestamp
-        local: _b.str
-        note: _b.str
-        utc_offset: _duration.Duration
-        def __init__(_self, *,
-            due_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
-            local: _b.str | None = ...,
-            note: _b.str | None = ...,
-            utc_offset: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
-        ) -> None: ...
-    items: _containers.RepeatedCompositeFieldContainer[_api.PreviewScheduleResponse.Item]
-    words: _b.str
-    ends: _b.bool
-    warnings: _containers.RepeatedScalarFieldContainer[_b.str]
-    def __init__(_self, *,
-        items: _t.Iterable[_api.PreviewScheduleResponse.Item | _b.dict[_b.str, _t.Any]] | None = ...,
-        words: _b.str | None = ...,
-        ends: _b.bool | None = ...,
-        warnings: _t.Iterable[_b.str] | None = ...,
-    ) -> None: ...
-class Skip(_Message):
-    Reason: _Enum
-    REASON_UNSPECIFIED: _b.int
-    OVERLAP: _b.int
-    BUFFER_FULL: _b.int
-    PAUSED: _b.int
-    MISSED: _b.int
-    FROZEN: _b.int
-    EXCLUDED: _b.int
-    ASKED: _b.int
-    DISABLED: _b.int
-    HELD: _b.int
-    QUEUE_FULL: _b.int
-    ALREADY_RAN: _b.int
-    id: _b.str
-    schedule: _b.str
-    range: _api.TimeRange
-    count: _b.int
-    reason: _b.int
-    on: _b.str
-    made_up_by: _b.str
-    record_time: _timestamp.Timestamp
-    def __init__(_self, *,
-        id: _b.str | None = ...,
-        schedule: _b.str | None = ...,
-        range: _api.TimeRange | _b.dict[_b.str, _t.Any] | None = ...,
-        count: _b.int | None = ...,
-        reason: _b.int | _b.str | None = ...,
-        on: _b.str | None = ...,
-        made_up_by: _b.str | None = ...,
-        record_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
-    ) -> None: ...
-class ListSkipsRequest(_Message):
-    page_size: _b.int
-    page_token: _b.str
-    filter: _b.str
-    order_by: _b.str
-    schedule: _b.str
-    def __init__(_self, *,
-        page_size: _b.int | None = ...,
-        page_token: _b.str | None = ...,
-        filter: _b.str | None = ...,
-        order_by: _b.str | None = ...,
-        schedule: _b.str | None = ...,
-    ) -> None: ...
-class ListSkipsResponse(_Message):
-    skips: _containers.RepeatedCompositeFieldContainer[_api.Skip]
-    next_page_token: _b.str
-    def __init__(_self, *,
-        skips: _t.Iterable[_api.Skip | _b.dict[_b.str, _t.Any]] | None = ...,
-        next_page_token: _b.str | None = ...,
-    ) -> None: ...
-class Calendar(_Message):
-    name: _b.str
-    id: _b.str
-    version: _b.int
-    description: _b.str
-    zone: _b.str
-    days: _containers.RepeatedScalarFieldContainer[_b.str]
-    windows: _containers.RepeatedCompositeFieldContainer[_api.ExclusionWindow]
-    create_time: _timestamp.Timestamp
-    update_time: _timestamp.Timestamp
-    labels: _t.MutableMapping[_b.str, _b.str]
-    creator: _b.str
-    schedules: _containers.RepeatedScalarFieldContainer[_b.str]
-    def __init__(_self, *,
-        name: _b.str | None = ...,
-        id: _b.str | None = ...,
-        version: _b.int | None = ...,
-        description: _b.str | None = ...,
-        zone: _b.str | None = ...,
-        days: _t.Iterable[_b.str] | None = ...,
-        windows: _t.Iterable[_api.ExclusionWindow | _b.dict[_b.str, _t.Any]] | None = ...,
-        create_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
-        update_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
-        labels: _t.Mapping[_b.str, _b.str] | None = ...,
-        creator: _b.str | None = ...,
-        schedules: _t.Iterable[_b.str] | None = ...,
-    ) -> None: ...
-class CreateCalendarRequest(_Message):
-    calendar: _api.Calendar
-    validate_only: _b.bool
-    def __init__(_self, *,
-        calendar: _api.Calendar | _b.dict[_b.str, _t.Any] | None = ...,
-        validate_only: _b.bool | None = ...,
-    ) -> None: ...
-class GetCalendarRequest(_Message):
-    calendar: _b.str
-    def __init__(_self, *,
-        calendar: _b.str | None = ...,
-    ) -> None: ...
-class ListCalendarsRequest(_Message):
-    page_size: _b.int
-    page_token: _b.str
-    filter: _b.str
-    order_by: _b.str
-    def __init__(_self, *,
-        page_size: _b.int | None = ...,
-        page_token: _b.str | None = ...,
-        filter: _b.str | None = ...,
-        order_by: _b.str | None = ...,
-    ) -> None: ...
-class ListCalendarsResponse(_Message):
-    calendars: _containers.RepeatedCompositeFieldContainer[_api.Calendar]
-    next_page_token: _b.str
-    def __init__(_self, *,
-        calendars: _t.Iterable[_api.Calendar | _b.dict[_b.str, _t.Any]] | None = ...,
-        next_page_token: _b.str | None = ...,
-    ) -> None: ...
-class UpdateCalendarRequest(_Message):
-    calendar: _api.Calendar
-    update_mask: _field_mask.FieldMask
-    expected_version: _b.int
-    validate_only: _b.bool
-    def __init__(_self, *,
-        calendar: _api.Calendar | _b.dict[_b.str, _t.Any] | None = ...,
-        update_mask: _field_mask.FieldMask | _b.dict[_b.str, _t.Any] | None = ...,
-        expected_version: _b.int | None = ...,
-        validate_only: _b.bool | None = ...,
-    ) -> None: ...
-class DeleteCalendarRequest(_Message):
-    calendar: _b.str
-    expected_version: _b.int
-    validate_only: _b.bool
-    def __init__(_self, *,
-        calendar: _b.str | None = ...,
-        expected_version: _b.int | None = ...,
-        validate_only: _b.bool | None = ...,
-    ) -> None: ...
-
 # carillon/v1/workers.proto
 class HeldLease(_Message):
     execution: _b.str
@@ -3222,7 +3219,6 @@ class LogChunk(_Message):
     Compression: _Enum
     COMPRESSION_UNSPECIFIED: _b.int
     NONE: _b.int
-    ZLIB: _b.int
     execution: _b.str
     attempt: _b.int
     offset: _b.int
@@ -3367,15 +3363,6 @@ class WorkResponse(_Message):
         def __init__(_self, *,
             deadline_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
             note: _b.str | None = ...,
-        ) -> None: ...
-    class Redirect(_Message):
-        address: _b.str
-        node: _b.str
-        reason: _b.str
-        def __init__(_self, *,
-            address: _b.str | None = ...,
-            node: _b.str | None = ...,
-            reason: _b.str | None = ...,
         ) -> None: ...
     lease: _api.Lease
     results: _api.WorkResponse.Results
@@ -3553,8 +3540,6 @@ class Worker(_Message):
     ACTIVE: _b.int
     DRAINING: _b.int
     DRAINED: _b.int
-    SET_ASIDE: _b.int
-    LOST: _b.int
     name: _b.str
     id: _b.str
     version: _b.int
@@ -4010,7 +3995,6 @@ class ClusterMember(_Message):
     FOLLOWER: _b.int
     CANDIDATE: _b.int
     LEARNER: _b.int
-    OUTSIDE: _b.int
     LEAVING: _b.int
     ANNOUNCED: _b.int
     DiskLevel: _Enum
@@ -5389,10 +5373,6 @@ class ForgetHostResponse(_Message):
 
 # carillon/v1/jobs.proto
 class Job(_Message):
-    CleanupScope: _Enum
-    CLEANUP_SCOPE_UNSPECIFIED: _b.int
-    RUN: _b.int
-    NEEDS: _b.int
     name: _b.str
     id: _b.str
     version: _b.int
@@ -5451,14 +5431,8 @@ class Job(_Message):
     edition: _b.int
     stop_on_error: _b.bool
     may_move: _b.bool
-    inherit_values: _b.bool
-    strict_outputs: _b.bool
-    repeat_on_change: _b.bool
-    cleanup_scope: _b.int
     ssh_hosts: _b.bool
     expect_reboot: _b.bool
-    interruption_uses_retry: _b.bool
-    exact_integers: _b.bool
     await_work: _b.bool
     event: _b.str
     filter: _b.str
@@ -5542,14 +5516,8 @@ class Job(_Message):
         edition: _b.int | None = ...,
         stop_on_error: _b.bool | None = ...,
         may_move: _b.bool | None = ...,
-        inherit_values: _b.bool | None = ...,
-        strict_outputs: _b.bool | None = ...,
-        repeat_on_change: _b.bool | None = ...,
-        cleanup_scope: _b.int | _b.str | None = ...,
         ssh_hosts: _b.bool | None = ...,
         expect_reboot: _b.bool | None = ...,
-        interruption_uses_retry: _b.bool | None = ...,
-        exact_integers: _b.bool | None = ...,
         await_work: _b.bool | None = ...,
         event: _b.str | None = ...,
         filter: _b.str | None = ...,
@@ -5581,10 +5549,6 @@ class FlowStep(_Message):
     SUCCESS: _b.int
     FAILURE: _b.int
     ALWAYS: _b.int
-    RetryScope: _Enum
-    RETRY_SCOPE_UNSPECIFIED: _b.int
-    FLOW: _b.int
-    COMMANDS: _b.int
     name: _b.str
     job: _b.str
     needs: _containers.RepeatedScalarFieldContainer[_b.str]
@@ -5609,7 +5573,6 @@ class FlowStep(_Message):
     spread: _b.bool
     share_workspace: _b.bool
     repeat_on_change: _b.bool
-    retry_scope: _b.int
     undoes_all: _b.bool
     inputs: _t.MutableMapping[_b.str, _b.str]
     expect_reboot: _b.bool
@@ -5639,7 +5602,6 @@ class FlowStep(_Message):
         spread: _b.bool | None = ...,
         share_workspace: _b.bool | None = ...,
         repeat_on_change: _b.bool | None = ...,
-        retry_scope: _b.int | _b.str | None = ...,
         undoes_all: _b.bool | None = ...,
         inputs: _t.Mapping[_b.str, _b.str] | None = ...,
         expect_reboot: _b.bool | None = ...,
@@ -5655,6 +5617,7 @@ class JobRevision(_Message):
     DISABLED: _b.int
     SCHEDULE_CHANGED: _b.int
     ROLLED_BACK: _b.int
+    UPGRADED: _b.int
     version: _b.int
     create_time: _timestamp.Timestamp
     author: _b.str
@@ -7292,6 +7255,26 @@ class OperationService:
     CancelOperation: _Method[CancelOperationRequest, Operation]
     WaitOperation: _Method[WaitOperationRequest, Operation]
 
+class ScheduleService:
+    CreateSchedule: _Method[CreateScheduleRequest, Schedule]
+    GetSchedule: _Method[GetScheduleRequest, Schedule]
+    ListSchedules: _Method[ListSchedulesRequest, ListSchedulesResponse]
+    UpdateSchedule: _Method[UpdateScheduleRequest, Schedule]
+    DeleteSchedule: _Method[DeleteScheduleRequest, _empty.Empty]
+    PauseSchedule: _Method[PauseScheduleRequest, Schedule]
+    ResumeSchedule: _Method[ResumeScheduleRequest, Schedule]
+    TriggerSchedule: _Method[TriggerScheduleRequest, TriggerScheduleResponse]
+    SkipDueTimes: _Method[SkipDueTimesRequest, Schedule]
+    Forecast: _Method[ForecastRequest, ForecastResponse]
+    BackfillSchedule: _Method[BackfillScheduleRequest, Operation]
+    PreviewSchedule: _Method[PreviewScheduleRequest, PreviewScheduleResponse]
+    ListSkips: _Method[ListSkipsRequest, ListSkipsResponse]
+    CreateCalendar: _Method[CreateCalendarRequest, Calendar]
+    GetCalendar: _Method[GetCalendarRequest, Calendar]
+    ListCalendars: _Method[ListCalendarsRequest, ListCalendarsResponse]
+    UpdateCalendar: _Method[UpdateCalendarRequest, Calendar]
+    DeleteCalendar: _Method[DeleteCalendarRequest, _empty.Empty]
+
 class ExecutionService:
     Enqueue: _Method[EnqueueRequest, EnqueueResponse]
     EnqueueBatch: _Method[EnqueueBatchRequest, EnqueueBatchResponse]
@@ -7314,26 +7297,6 @@ class ExecutionService:
     PreviewRun: _Method[PreviewRunRequest, RunPlan]
     RunCommand: _Method[RunCommandRequest, Execution]
     GetExecutionChanges: _Method[GetExecutionChangesRequest, ExecutionChanges]
-
-class ScheduleService:
-    CreateSchedule: _Method[CreateScheduleRequest, Schedule]
-    GetSchedule: _Method[GetScheduleRequest, Schedule]
-    ListSchedules: _Method[ListSchedulesRequest, ListSchedulesResponse]
-    UpdateSchedule: _Method[UpdateScheduleRequest, Schedule]
-    DeleteSchedule: _Method[DeleteScheduleRequest, _empty.Empty]
-    PauseSchedule: _Method[PauseScheduleRequest, Schedule]
-    ResumeSchedule: _Method[ResumeScheduleRequest, Schedule]
-    TriggerSchedule: _Method[TriggerScheduleRequest, TriggerScheduleResponse]
-    SkipDueTimes: _Method[SkipDueTimesRequest, Schedule]
-    Forecast: _Method[ForecastRequest, ForecastResponse]
-    BackfillSchedule: _Method[BackfillScheduleRequest, Operation]
-    PreviewSchedule: _Method[PreviewScheduleRequest, PreviewScheduleResponse]
-    ListSkips: _Method[ListSkipsRequest, ListSkipsResponse]
-    CreateCalendar: _Method[CreateCalendarRequest, Calendar]
-    GetCalendar: _Method[GetCalendarRequest, Calendar]
-    ListCalendars: _Method[ListCalendarsRequest, ListCalendarsResponse]
-    UpdateCalendar: _Method[UpdateCalendarRequest, Calendar]
-    DeleteCalendar: _Method[DeleteCalendarRequest, _empty.Empty]
 
 class WorkerService:
     OpenSession: _Method[OpenSessionRequest, OpenSessionResponse]

@@ -1,5 +1,5 @@
 # Made by tools/generate; do not edit.
-"""The short forms of options, and the ranges that the fake client enforces."""
+"""The short forms of options, the ranges that the fake client enforces, and deleted keys."""
 ALIASES = (
 {'Job': {'retries': 'retry.retries',
          'timeout': 'timeouts.attempt',
@@ -104,4 +104,16 @@ RANGES = (
               'backoff.max_delay': (0, 86400),
               'backoff.jitter_percent': (0, 100)},
  'EventDraft': {'key': (0, 256)}}
+)
+DELETED = (
+{'Job': {'inherit_values': "Use a step's `inputs` to choose the values that the step receives.",
+         'strict_outputs': "Use a step's `inputs` to say which step each value comes from.",
+         'repeat_on_change': 'Set `repeatOnChange` on the steps instead.',
+         'cleanup_scope': 'Set `undoes: none` on a step that only reports a failure.',
+         'interruption_uses_retry': 'Set `onLost: fail` if an interrupted attempt must not be '
+                                    'repeated.',
+         'exact_integers': 'A function receives integers beyond 2^53 as `bigint`; convert them '
+                           'with `Number()` if needed.'},
+ 'FlowStep': {'retry_scope': "To retry each command of a sub-flow, put `retries` on the sub-flow's "
+                             'own steps.'}}
 )

@@ -188,11 +188,11 @@ extension Version2 {
   // MARK: One by one
 
   mutating func cancelExecution(
-    _ request: CancelExecutionRequest, _ output: inout ApplyOutput
+    _ request: CancelExecutionRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Failure) -> CommandOutcome {
     var list = Unsupported()
     list.check("grace", request.grace != nil)
-    list.check("expected_version", request.expectedVersion != 0)
+    list.check("expected_version", DeletedFields(of: command).isSet(4))
     try list.refuse()
     try Bounds.check(text: request.reason, "reason")
     let id = try id(request.execution, "execution")

@@ -29,7 +29,7 @@ extension Version2 {
     list.check("queue.weights", !message.weights.isEmpty)
     list.check("queue.windows", !message.windows.isEmpty)
     list.check("queue.depth_limit_per_key", message.depthLimitPerKey != 0)
-    list.check("queue.aging", message.aging != nil)
+    list.check("queue.aging", DeletedFields(of: command, in: 1).isSet(12))
     list.check("queue.concurrency_per_key", message.concurrencyPerKey != 0)
     try list.refuse()
     try Bounds.check(text: message.description, "queue.description")
@@ -125,7 +125,8 @@ extension Version2 {
       throw Version2.versionMismatch(
         "settings", "cluster", settings.number, request.expectedVersion)
     }
-    var new = try SettingsReading.read(message, over: settings, request.updateMask)
+    var new = try SettingsReading.read(
+      message, DeletedFields(of: command, in: 1), over: settings, request.updateMask)
     if request.validateOnly { return answer(output) { Rendering.settings(new).encoded() } }
     if new != settings {
       new.number += 1

@@ -76,7 +76,7 @@ extension Version2 {
     let body = command.item.body
     switch command.kind {
     case .cancelExecution:
-      return try cancelExecution(read(CancelExecutionRequest.self, body), &output)
+      return try cancelExecution(read(CancelExecutionRequest.self, body), command, &output)
     case .deleteExecution:
       return try deleteExecution(unwrap(RetainCommand(body), command.kind), &output)
     case .requeue:

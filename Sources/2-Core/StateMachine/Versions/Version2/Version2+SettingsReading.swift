@@ -5,9 +5,10 @@ extension Version2 {
   /// Reads settings. A value that is 0 or absent stands for the default.
   enum SettingsReading {
     static func read(
-      _ message: Settings, over settings: MachineSettings, _ mask: [String]
+      _ message: Settings, _ deleted: DeletedFields, over settings: MachineSettings,
+      _ mask: [String]
     ) throws(Failure) -> MachineSettings {
-      try refuseUnsupported(message)
+      try refuseUnsupported(message, deleted)
       var new = settings
       let plain = MachineSettings()
       let wanted: [(name: String, key: String, value: UInt64)] = [
@@ -62,34 +63,36 @@ extension Version2 {
       UInt64(max(0, span?.milliseconds ?? 0))
     }
 
-    private static func refuseUnsupported(_ message: Settings) throws(Failure) {
+    private static func refuseUnsupported(
+      _ message: Settings, _ deleted: DeletedFields
+    ) throws(Failure) {
       var list = Unsupported()
-      list.check("settings.batch_items", message.batchItems != 0)
-      list.check("settings.batch_bytes", message.batchBytes != 0)
-      list.check("settings.labels", message.labels != 0)
-      list.check("settings.label_value_bytes", message.labelValueBytes != 0)
+      list.check("settings.batch_items", deleted.isSet(7))
+      list.check("settings.batch_bytes", deleted.isSet(8))
+      list.check("settings.labels", deleted.isSet(9))
+      list.check("settings.label_value_bytes", deleted.isSet(10))
       list.check("settings.flow_depth", message.flowDepth != 0)
       list.check("settings.flow_width", message.flowWidth != 0)
       list.check("settings.consumers", message.consumers != 0)
-      list.check("settings.attempt_timeout", message.attemptTimeout != nil)
+      list.check("settings.attempt_timeout", deleted.isSet(24))
       list.check(
         "settings.retention.completed.count", (message.retention?.completed?.count ?? 0) != 0)
       list.check("settings.retention.failed.count", (message.retention?.failed?.count ?? 0) != 0)
       list.check("settings.retention.cancelled", message.retention?.cancelled != nil)
       list.check("settings.event_retention.count", (message.eventRetention?.count ?? 0) != 0)
       list.check("settings.event_retention.bytes", (message.eventRetention?.bytes ?? 0) != 0)
-      list.check("settings.log_budget_bytes_per_second", message.logBudgetBytesPerSecond != 0)
-      list.check("settings.log_budget_percent", message.logBudgetPercent != 0)
-      list.check("settings.bundle_bytes", message.bundleBytes != 0)
-      list.check("settings.live_executions", message.liveExecutions != 0)
-      list.check("settings.listeners_per_event", message.listenersPerEvent != 0)
-      list.check("settings.lost_limit", message.lostLimit != 0)
-      list.check("settings.history_age", message.historyAge != nil)
-      list.check("settings.history_count", message.historyCount != 0)
+      list.check("settings.log_budget_bytes_per_second", deleted.isSet(29))
+      list.check("settings.log_budget_percent", deleted.isSet(30))
+      list.check("settings.bundle_bytes", deleted.isSet(31))
+      list.check("settings.live_executions", deleted.isSet(33))
+      list.check("settings.listeners_per_event", deleted.isSet(34))
+      list.check("settings.lost_limit", deleted.isSet(35))
+      list.check("settings.history_age", deleted.isSet(36))
+      list.check("settings.history_count", deleted.isSet(37))
       list.check("settings.audit_age", message.auditAge != nil)
       list.check("settings.redaction_rules", !message.redactionRules.isEmpty)
       list.check("settings.events_must_be_declared", message.eventsMustBeDeclared)
-      list.check("settings.follow_system_zones", message.followSystemZones)
+      list.check("settings.follow_system_zones", deleted.isSet(41))
       try list.refuse()
     }
   }

@@ -7,12 +7,6 @@
 #endif
 
 #include "carillon/v1/access.pb-c.h"
-void   carillon__v1__token__labels_entry__init
-                     (Carillon__V1__Token__LabelsEntry         *message)
-{
-  static const Carillon__V1__Token__LabelsEntry init_value = CARILLON__V1__TOKEN__LABELS_ENTRY__INIT;
-  *message = init_value;
-}
 void   carillon__v1__token__init
                      (Carillon__V1__Token         *message)
 {
@@ -59,12 +53,6 @@ void   carillon__v1__binding__quota__init
                      (Carillon__V1__Binding__Quota         *message)
 {
   static const Carillon__V1__Binding__Quota init_value = CARILLON__V1__BINDING__QUOTA__INIT;
-  *message = init_value;
-}
-void   carillon__v1__binding__labels_entry__init
-                     (Carillon__V1__Binding__LabelsEntry         *message)
-{
-  static const Carillon__V1__Binding__LabelsEntry init_value = CARILLON__V1__BINDING__LABELS_ENTRY__INIT;
   *message = init_value;
 }
 void   carillon__v1__binding__init
@@ -373,71 +361,8 @@ void   carillon__v1__record_sync_request__init
   static const Carillon__V1__RecordSyncRequest init_value = CARILLON__V1__RECORD_SYNC_REQUEST__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor carillon__v1__token__labels_entry__field_descriptors[2] =
+static const ProtobufCFieldDescriptor carillon__v1__token__field_descriptors[12] =
 {
-  {
-    "key",
-    1,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BYTES,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Token__LabelsEntry, key),
-    NULL,
-    &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "value",
-    2,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BYTES,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Token__LabelsEntry, value),
-    NULL,
-    &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-};
-static const unsigned carillon__v1__token__labels_entry__field_indices_by_name[] = {
-  0,   /* field[0] = key */
-  1,   /* field[1] = value */
-};
-static const ProtobufCIntRange carillon__v1__token__labels_entry__number_ranges[1 + 1] =
-{
-  { 1, 0 },
-  { 0, 2 }
-};
-const ProtobufCMessageDescriptor carillon__v1__token__labels_entry__descriptor =
-{
-  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
-  "carillon.v1.Token.LabelsEntry",
-  "LabelsEntry",
-  "Carillon__V1__Token__LabelsEntry",
-  "carillon.v1",
-  sizeof(Carillon__V1__Token__LabelsEntry),
-  2,
-  carillon__v1__token__labels_entry__field_descriptors,
-  carillon__v1__token__labels_entry__field_indices_by_name,
-  1,  carillon__v1__token__labels_entry__number_ranges,
-  (ProtobufCMessageInit) carillon__v1__token__labels_entry__init,
-  NULL,NULL,NULL    /* reserved[123] */
-};
-static const ProtobufCFieldDescriptor carillon__v1__token__field_descriptors[19] =
-{
-  {
-    "name",
-    1,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BYTES,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Token, name),
-    NULL,
-    &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
   {
     "id",
     2,
@@ -447,18 +372,6 @@ static const ProtobufCFieldDescriptor carillon__v1__token__field_descriptors[19]
     offsetof(Carillon__V1__Token, id),
     NULL,
     &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "version",
-    3,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_UINT64,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Token, version),
-    NULL,
-    NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
@@ -475,18 +388,6 @@ static const ProtobufCFieldDescriptor carillon__v1__token__field_descriptors[19]
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "role",
-    5,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_ENUM,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Token, role),
-    &carillon__v1__access__role__descriptor,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
     "expire_time",
     6,
     PROTOBUF_C_LABEL_NONE,
@@ -494,30 +395,6 @@ static const ProtobufCFieldDescriptor carillon__v1__token__field_descriptors[19]
     0,   /* quantifier_offset */
     offsetof(Carillon__V1__Token, expire_time),
     &google__protobuf__timestamp__descriptor,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "use_time",
-    7,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_MESSAGE,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Token, use_time),
-    &google__protobuf__timestamp__descriptor,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "revoked",
-    8,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BOOL,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Token, revoked),
-    NULL,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -619,30 +496,6 @@ static const ProtobufCFieldDescriptor carillon__v1__token__field_descriptors[19]
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "update_time",
-    17,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_MESSAGE,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Token, update_time),
-    &google__protobuf__timestamp__descriptor,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "labels",
-    18,
-    PROTOBUF_C_LABEL_REPEATED,
-    PROTOBUF_C_TYPE_MESSAGE,
-    offsetof(Carillon__V1__Token, n_labels),
-    offsetof(Carillon__V1__Token, labels),
-    &carillon__v1__token__labels_entry__descriptor,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
     "creator",
     19,
     PROTOBUF_C_LABEL_NONE,
@@ -656,30 +509,27 @@ static const ProtobufCFieldDescriptor carillon__v1__token__field_descriptors[19]
   },
 };
 static const unsigned carillon__v1__token__field_indices_by_name[] = {
-  15,   /* field[15] = create_time */
-  18,   /* field[18] = creator */
-  14,   /* field[14] = display_name */
-  5,   /* field[5] = expire_time */
-  11,   /* field[11] = fixed_expiry */
-  1,   /* field[1] = id */
-  17,   /* field[17] = labels */
-  0,   /* field[0] = name */
-  10,   /* field[10] = parent */
-  9,   /* field[9] = previous_expire_time */
-  3,   /* field[3] = principal */
-  13,   /* field[13] = renew_time */
-  12,   /* field[12] = renewable */
-  7,   /* field[7] = revoked */
-  4,   /* field[4] = role */
-  8,   /* field[8] = subject */
-  16,   /* field[16] = update_time */
-  6,   /* field[6] = use_time */
-  2,   /* field[2] = version */
+  10,   /* field[10] = create_time */
+  11,   /* field[11] = creator */
+  9,   /* field[9] = display_name */
+  2,   /* field[2] = expire_time */
+  6,   /* field[6] = fixed_expiry */
+  0,   /* field[0] = id */
+  5,   /* field[5] = parent */
+  4,   /* field[4] = previous_expire_time */
+  1,   /* field[1] = principal */
+  8,   /* field[8] = renew_time */
+  7,   /* field[7] = renewable */
+  3,   /* field[3] = subject */
 };
-static const ProtobufCIntRange carillon__v1__token__number_ranges[1 + 1] =
+static const ProtobufCIntRange carillon__v1__token__number_ranges[5 + 1] =
 {
-  { 1, 0 },
-  { 0, 19 }
+  { 2, 0 },
+  { 4, 1 },
+  { 6, 2 },
+  { 9, 3 },
+  { 19, 11 },
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor carillon__v1__token__descriptor =
 {
@@ -689,14 +539,14 @@ const ProtobufCMessageDescriptor carillon__v1__token__descriptor =
   "Carillon__V1__Token",
   "carillon.v1",
   sizeof(Carillon__V1__Token),
-  19,
+  12,
   carillon__v1__token__field_descriptors,
   carillon__v1__token__field_indices_by_name,
-  1,  carillon__v1__token__number_ranges,
+  5,  carillon__v1__token__number_ranges,
   (ProtobufCMessageInit) carillon__v1__token__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__create_token_request__field_descriptors[5] =
+static const ProtobufCFieldDescriptor carillon__v1__create_token_request__field_descriptors[4] =
 {
   {
     "token",
@@ -718,18 +568,6 @@ static const ProtobufCFieldDescriptor carillon__v1__create_token_request__field_
     0,   /* quantifier_offset */
     offsetof(Carillon__V1__CreateTokenRequest, lifetime),
     &google__protobuf__duration__descriptor,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "validate_only",
-    3,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BOOL,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__CreateTokenRequest, validate_only),
-    NULL,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -760,16 +598,16 @@ static const ProtobufCFieldDescriptor carillon__v1__create_token_request__field_
   },
 };
 static const unsigned carillon__v1__create_token_request__field_indices_by_name[] = {
-  4,   /* field[4] = binding */
+  3,   /* field[3] = binding */
   1,   /* field[1] = lifetime */
-  3,   /* field[3] = secret_hash */
+  2,   /* field[2] = secret_hash */
   0,   /* field[0] = token */
-  2,   /* field[2] = validate_only */
 };
-static const ProtobufCIntRange carillon__v1__create_token_request__number_ranges[1 + 1] =
+static const ProtobufCIntRange carillon__v1__create_token_request__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 4, 2 },
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor carillon__v1__create_token_request__descriptor =
 {
@@ -779,10 +617,10 @@ const ProtobufCMessageDescriptor carillon__v1__create_token_request__descriptor 
   "Carillon__V1__CreateTokenRequest",
   "carillon.v1",
   sizeof(Carillon__V1__CreateTokenRequest),
-  5,
+  4,
   carillon__v1__create_token_request__field_descriptors,
   carillon__v1__create_token_request__field_indices_by_name,
-  1,  carillon__v1__create_token_request__number_ranges,
+  2,  carillon__v1__create_token_request__number_ranges,
   (ProtobufCMessageInit) carillon__v1__create_token_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1170,58 +1008,7 @@ const ProtobufCMessageDescriptor carillon__v1__binding__quota__descriptor =
   (ProtobufCMessageInit) carillon__v1__binding__quota__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__binding__labels_entry__field_descriptors[2] =
-{
-  {
-    "key",
-    1,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BYTES,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Binding__LabelsEntry, key),
-    NULL,
-    &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "value",
-    2,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BYTES,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Binding__LabelsEntry, value),
-    NULL,
-    &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-};
-static const unsigned carillon__v1__binding__labels_entry__field_indices_by_name[] = {
-  0,   /* field[0] = key */
-  1,   /* field[1] = value */
-};
-static const ProtobufCIntRange carillon__v1__binding__labels_entry__number_ranges[1 + 1] =
-{
-  { 1, 0 },
-  { 0, 2 }
-};
-const ProtobufCMessageDescriptor carillon__v1__binding__labels_entry__descriptor =
-{
-  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
-  "carillon.v1.Binding.LabelsEntry",
-  "LabelsEntry",
-  "Carillon__V1__Binding__LabelsEntry",
-  "carillon.v1",
-  sizeof(Carillon__V1__Binding__LabelsEntry),
-  2,
-  carillon__v1__binding__labels_entry__field_descriptors,
-  carillon__v1__binding__labels_entry__field_indices_by_name,
-  1,  carillon__v1__binding__labels_entry__number_ranges,
-  (ProtobufCMessageInit) carillon__v1__binding__labels_entry__init,
-  NULL,NULL,NULL    /* reserved[123] */
-};
-static const ProtobufCFieldDescriptor carillon__v1__binding__field_descriptors[15] =
+static const ProtobufCFieldDescriptor carillon__v1__binding__field_descriptors[14] =
 {
   {
     "name",
@@ -1380,18 +1167,6 @@ static const ProtobufCFieldDescriptor carillon__v1__binding__field_descriptors[1
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "labels",
-    18,
-    PROTOBUF_C_LABEL_REPEATED,
-    PROTOBUF_C_TYPE_MESSAGE,
-    offsetof(Carillon__V1__Binding, n_labels),
-    offsetof(Carillon__V1__Binding, labels),
-    &carillon__v1__binding__labels_entry__descriptor,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
     "creator",
     19,
     PROTOBUF_C_LABEL_NONE,
@@ -1406,9 +1181,8 @@ static const ProtobufCFieldDescriptor carillon__v1__binding__field_descriptors[1
 };
 static const unsigned carillon__v1__binding__field_indices_by_name[] = {
   11,   /* field[11] = create_time */
-  14,   /* field[14] = creator */
+  13,   /* field[13] = creator */
   1,   /* field[1] = id */
-  13,   /* field[13] = labels */
   5,   /* field[5] = modules */
   0,   /* field[0] = name */
   6,   /* field[6] = names */
@@ -1421,11 +1195,12 @@ static const unsigned carillon__v1__binding__field_indices_by_name[] = {
   12,   /* field[12] = update_time */
   2,   /* field[2] = version */
 };
-static const ProtobufCIntRange carillon__v1__binding__number_ranges[2 + 1] =
+static const ProtobufCIntRange carillon__v1__binding__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 16, 11 },
-  { 0, 15 }
+  { 19, 13 },
+  { 0, 14 }
 };
 const ProtobufCMessageDescriptor carillon__v1__binding__descriptor =
 {
@@ -1435,14 +1210,14 @@ const ProtobufCMessageDescriptor carillon__v1__binding__descriptor =
   "Carillon__V1__Binding",
   "carillon.v1",
   sizeof(Carillon__V1__Binding),
-  15,
+  14,
   carillon__v1__binding__field_descriptors,
   carillon__v1__binding__field_indices_by_name,
-  2,  carillon__v1__binding__number_ranges,
+  3,  carillon__v1__binding__number_ranges,
   (ProtobufCMessageInit) carillon__v1__binding__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__create_binding_request__field_descriptors[2] =
+static const ProtobufCFieldDescriptor carillon__v1__create_binding_request__field_descriptors[1] =
 {
   {
     "binding",
@@ -1456,27 +1231,14 @@ static const ProtobufCFieldDescriptor carillon__v1__create_binding_request__fiel
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
-  {
-    "validate_only",
-    2,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BOOL,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__CreateBindingRequest, validate_only),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
 };
 static const unsigned carillon__v1__create_binding_request__field_indices_by_name[] = {
   0,   /* field[0] = binding */
-  1,   /* field[1] = validate_only */
 };
 static const ProtobufCIntRange carillon__v1__create_binding_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 1 }
 };
 const ProtobufCMessageDescriptor carillon__v1__create_binding_request__descriptor =
 {
@@ -1486,7 +1248,7 @@ const ProtobufCMessageDescriptor carillon__v1__create_binding_request__descripto
   "Carillon__V1__CreateBindingRequest",
   "carillon.v1",
   sizeof(Carillon__V1__CreateBindingRequest),
-  2,
+  1,
   carillon__v1__create_binding_request__field_descriptors,
   carillon__v1__create_binding_request__field_indices_by_name,
   1,  carillon__v1__create_binding_request__number_ranges,

@@ -187,29 +187,27 @@ void   carillon__v1__zone_data__init
   static const Carillon__V1__ZoneData init_value = CARILLON__V1__ZONE_DATA__INIT;
   *message = init_value;
 }
-static const ProtobufCEnumValue carillon__v1__cluster_member__role__enum_values_by_number[8] =
+static const ProtobufCEnumValue carillon__v1__cluster_member__role__enum_values_by_number[7] =
 {
   { "ROLE_UNSPECIFIED", "CARILLON__V1__CLUSTER_MEMBER__ROLE__ROLE_UNSPECIFIED", 0 },
   { "LEADER", "CARILLON__V1__CLUSTER_MEMBER__ROLE__LEADER", 1 },
   { "FOLLOWER", "CARILLON__V1__CLUSTER_MEMBER__ROLE__FOLLOWER", 2 },
   { "CANDIDATE", "CARILLON__V1__CLUSTER_MEMBER__ROLE__CANDIDATE", 3 },
   { "LEARNER", "CARILLON__V1__CLUSTER_MEMBER__ROLE__LEARNER", 4 },
-  { "OUTSIDE", "CARILLON__V1__CLUSTER_MEMBER__ROLE__OUTSIDE", 5 },
   { "LEAVING", "CARILLON__V1__CLUSTER_MEMBER__ROLE__LEAVING", 6 },
   { "ANNOUNCED", "CARILLON__V1__CLUSTER_MEMBER__ROLE__ANNOUNCED", 7 },
 };
 static const ProtobufCIntRange carillon__v1__cluster_member__role__value_ranges[] = {
-{0, 0},{0, 8}
+{0, 0},{6, 5},{0, 7}
 };
-static const ProtobufCEnumValueIndex carillon__v1__cluster_member__role__enum_values_by_name[8] =
+static const ProtobufCEnumValueIndex carillon__v1__cluster_member__role__enum_values_by_name[7] =
 {
-  { "ANNOUNCED", 7 },
+  { "ANNOUNCED", 6 },
   { "CANDIDATE", 3 },
   { "FOLLOWER", 2 },
   { "LEADER", 1 },
   { "LEARNER", 4 },
-  { "LEAVING", 6 },
-  { "OUTSIDE", 5 },
+  { "LEAVING", 5 },
   { "ROLE_UNSPECIFIED", 0 },
 };
 const ProtobufCEnumDescriptor carillon__v1__cluster_member__role__descriptor =
@@ -219,11 +217,11 @@ const ProtobufCEnumDescriptor carillon__v1__cluster_member__role__descriptor =
   "Role",
   "Carillon__V1__ClusterMember__Role",
   "carillon.v1",
-  8,
+  7,
   carillon__v1__cluster_member__role__enum_values_by_number,
-  8,
+  7,
   carillon__v1__cluster_member__role__enum_values_by_name,
-  1,
+  2,
   carillon__v1__cluster_member__role__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
@@ -327,7 +325,7 @@ const ProtobufCEnumDescriptor carillon__v1__cluster_member__impairment__descript
   carillon__v1__cluster_member__impairment__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__cluster_member__field_descriptors[44] =
+static const ProtobufCFieldDescriptor carillon__v1__cluster_member__field_descriptors[37] =
 {
   {
     "name",
@@ -384,18 +382,6 @@ static const ProtobufCFieldDescriptor carillon__v1__cluster_member__field_descri
     PROTOBUF_C_TYPE_BYTES,
     0,   /* quantifier_offset */
     offsetof(Carillon__V1__ClusterMember, address),
-    NULL,
-    &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "client_address",
-    6,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BYTES,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__ClusterMember, client_address),
     NULL,
     &protobuf_c_empty_string,
     0,             /* flags */
@@ -594,30 +580,6 @@ static const ProtobufCFieldDescriptor carillon__v1__cluster_member__field_descri
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "snapshot_index",
-    23,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_UINT64,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__ClusterMember, snapshot_index),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "clock_offset",
-    24,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_MESSAGE,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__ClusterMember, clock_offset),
-    &google__protobuf__duration__descriptor,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
     "round_trip",
     25,
     PROTOBUF_C_LABEL_NONE,
@@ -625,54 +587,6 @@ static const ProtobufCFieldDescriptor carillon__v1__cluster_member__field_descri
     0,   /* quantifier_offset */
     offsetof(Carillon__V1__ClusterMember, round_trip),
     &google__protobuf__duration__descriptor,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "sync_p99",
-    26,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_MESSAGE,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__ClusterMember, sync_p99),
-    &google__protobuf__duration__descriptor,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "memory_bytes",
-    27,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_UINT64,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__ClusterMember, memory_bytes),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "connections",
-    28,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_UINT32,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__ClusterMember, connections),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "first_index",
-    29,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_UINT64,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__ClusterMember, first_index),
-    NULL,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -860,55 +774,51 @@ static const ProtobufCFieldDescriptor carillon__v1__cluster_member__field_descri
 };
 static const unsigned carillon__v1__cluster_member__field_indices_by_name[] = {
   4,   /* field[4] = address */
-  32,   /* field[32] = agreed_index */
-  8,   /* field[8] = applied */
-  37,   /* field[37] = certificate_end_time */
-  40,   /* field[40] = certificates */
-  5,   /* field[5] = client_address */
-  23,   /* field[23] = clock_offset */
-  9,   /* field[9] = committed */
-  27,   /* field[27] = connections */
-  39,   /* field[39] = console_url */
-  35,   /* field[35] = disk */
-  30,   /* field[30] = draining */
-  28,   /* field[28] = first_index */
-  34,   /* field[34] = free_bytes */
+  25,   /* field[25] = agreed_index */
+  7,   /* field[7] = applied */
+  30,   /* field[30] = certificate_end_time */
+  33,   /* field[33] = certificates */
+  8,   /* field[8] = committed */
+  32,   /* field[32] = console_url */
+  28,   /* field[28] = disk */
+  23,   /* field[23] = draining */
+  27,   /* field[27] = free_bytes */
   1,   /* field[1] = id */
-  41,   /* field[41] = impairment */
-  18,   /* field[18] = incarnation */
-  11,   /* field[11] = lag */
-  12,   /* field[12] = log_bytes */
-  31,   /* field[31] = match */
-  26,   /* field[26] = memory_bytes */
+  34,   /* field[34] = impairment */
+  17,   /* field[17] = incarnation */
+  10,   /* field[10] = lag */
+  11,   /* field[11] = log_bytes */
+  24,   /* field[24] = match */
   0,   /* field[0] = name */
-  10,   /* field[10] = persisted */
-  20,   /* field[20] = promotes */
-  43,   /* field[43] = remaining */
-  21,   /* field[21] = replaces */
+  9,   /* field[9] = persisted */
+  19,   /* field[19] = promotes */
+  36,   /* field[36] = remaining */
+  20,   /* field[20] = replaces */
   2,   /* field[2] = role */
-  24,   /* field[24] = round_trip */
-  7,   /* field[7] = seen_time */
-  33,   /* field[33] = since_time */
-  36,   /* field[36] = slow_turns */
-  22,   /* field[22] = snapshot_index */
-  19,   /* field[19] = snapshot_percent */
-  13,   /* field[13] = state_bytes */
-  42,   /* field[42] = sync_duration */
-  25,   /* field[25] = sync_p99 */
-  29,   /* field[29] = term */
-  38,   /* field[38] = transport */
-  6,   /* field[6] = up */
-  17,   /* field[17] = uptime */
-  14,   /* field[14] = version */
+  21,   /* field[21] = round_trip */
+  6,   /* field[6] = seen_time */
+  26,   /* field[26] = since_time */
+  29,   /* field[29] = slow_turns */
+  18,   /* field[18] = snapshot_percent */
+  12,   /* field[12] = state_bytes */
+  35,   /* field[35] = sync_duration */
+  22,   /* field[22] = term */
+  31,   /* field[31] = transport */
+  5,   /* field[5] = up */
+  16,   /* field[16] = uptime */
+  13,   /* field[13] = version */
   3,   /* field[3] = voter */
-  15,   /* field[15] = workers */
-  16,   /* field[16] = workers_busy */
+  14,   /* field[14] = workers */
+  15,   /* field[15] = workers_busy */
 };
-static const ProtobufCIntRange carillon__v1__cluster_member__number_ranges[2 + 1] =
+static const ProtobufCIntRange carillon__v1__cluster_member__number_ranges[5 + 1] =
 {
   { 1, 0 },
-  { 40, 34 },
-  { 0, 44 }
+  { 7, 5 },
+  { 25, 21 },
+  { 30, 22 },
+  { 40, 27 },
+  { 0, 37 }
 };
 const ProtobufCMessageDescriptor carillon__v1__cluster_member__descriptor =
 {
@@ -918,10 +828,10 @@ const ProtobufCMessageDescriptor carillon__v1__cluster_member__descriptor =
   "Carillon__V1__ClusterMember",
   "carillon.v1",
   sizeof(Carillon__V1__ClusterMember),
-  44,
+  37,
   carillon__v1__cluster_member__field_descriptors,
   carillon__v1__cluster_member__field_indices_by_name,
-  2,  carillon__v1__cluster_member__number_ranges,
+  5,  carillon__v1__cluster_member__number_ranges,
   (ProtobufCMessageInit) carillon__v1__cluster_member__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1251,7 +1161,7 @@ const ProtobufCMessageDescriptor carillon__v1__alert__descriptor =
   (ProtobufCMessageInit) carillon__v1__alert__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__cluster_status__field_descriptors[33] =
+static const ProtobufCFieldDescriptor carillon__v1__cluster_status__field_descriptors[32] =
 {
   {
     "cluster",
@@ -1260,18 +1170,6 @@ static const ProtobufCFieldDescriptor carillon__v1__cluster_status__field_descri
     PROTOBUF_C_TYPE_BYTES,
     0,   /* quantifier_offset */
     offsetof(Carillon__V1__ClusterStatus, cluster),
-    NULL,
-    &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "cluster_name",
-    2,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BYTES,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__ClusterStatus, cluster_name),
     NULL,
     &protobuf_c_empty_string,
     0,             /* flags */
@@ -1651,45 +1549,45 @@ static const ProtobufCFieldDescriptor carillon__v1__cluster_status__field_descri
   },
 };
 static const unsigned carillon__v1__cluster_status__field_indices_by_name[] = {
-  29,   /* field[29] = alert_counts */
-  28,   /* field[28] = alerts */
-  21,   /* field[21] = change_in_progress */
+  28,   /* field[28] = alert_counts */
+  27,   /* field[27] = alerts */
+  20,   /* field[20] = change_in_progress */
   0,   /* field[0] = cluster */
-  1,   /* field[1] = cluster_name */
-  18,   /* field[18] = committed */
-  10,   /* field[10] = dead_letters */
-  25,   /* field[25] = events */
-  19,   /* field[19] = executions */
-  12,   /* field[12] = freezes */
-  13,   /* field[13] = held */
-  26,   /* field[26] = idempotency_keys */
-  23,   /* field[23] = jobs */
-  32,   /* field[32] = last_backup_time */
-  11,   /* field[11] = late_p99 */
-  2,   /* field[2] = leader */
-  4,   /* field[4] = leader_since_time */
-  15,   /* field[15] = machine_version */
-  27,   /* field[27] = max_idempotency_keys */
-  5,   /* field[5] = members */
-  14,   /* field[14] = node */
-  9,   /* field[9] = queues */
-  22,   /* field[22] = schedules */
-  31,   /* field[31] = stall_duration */
-  3,   /* field[3] = term */
-  17,   /* field[17] = time */
-  8,   /* field[8] = tolerates */
-  6,   /* field[6] = voters */
-  7,   /* field[7] = voters_up */
-  30,   /* field[30] = warning_details */
-  20,   /* field[20] = warnings */
-  24,   /* field[24] = workers */
-  16,   /* field[16] = zones */
+  17,   /* field[17] = committed */
+  9,   /* field[9] = dead_letters */
+  24,   /* field[24] = events */
+  18,   /* field[18] = executions */
+  11,   /* field[11] = freezes */
+  12,   /* field[12] = held */
+  25,   /* field[25] = idempotency_keys */
+  22,   /* field[22] = jobs */
+  31,   /* field[31] = last_backup_time */
+  10,   /* field[10] = late_p99 */
+  1,   /* field[1] = leader */
+  3,   /* field[3] = leader_since_time */
+  14,   /* field[14] = machine_version */
+  26,   /* field[26] = max_idempotency_keys */
+  4,   /* field[4] = members */
+  13,   /* field[13] = node */
+  8,   /* field[8] = queues */
+  21,   /* field[21] = schedules */
+  30,   /* field[30] = stall_duration */
+  2,   /* field[2] = term */
+  16,   /* field[16] = time */
+  7,   /* field[7] = tolerates */
+  5,   /* field[5] = voters */
+  6,   /* field[6] = voters_up */
+  29,   /* field[29] = warning_details */
+  19,   /* field[19] = warnings */
+  23,   /* field[23] = workers */
+  15,   /* field[15] = zones */
 };
-static const ProtobufCIntRange carillon__v1__cluster_status__number_ranges[2 + 1] =
+static const ProtobufCIntRange carillon__v1__cluster_status__number_ranges[3 + 1] =
 {
   { 1, 0 },
-  { 40, 32 },
-  { 0, 33 }
+  { 3, 1 },
+  { 40, 31 },
+  { 0, 32 }
 };
 const ProtobufCMessageDescriptor carillon__v1__cluster_status__descriptor =
 {
@@ -1699,10 +1597,10 @@ const ProtobufCMessageDescriptor carillon__v1__cluster_status__descriptor =
   "Carillon__V1__ClusterStatus",
   "carillon.v1",
   sizeof(Carillon__V1__ClusterStatus),
-  33,
+  32,
   carillon__v1__cluster_status__field_descriptors,
   carillon__v1__cluster_status__field_indices_by_name,
-  2,  carillon__v1__cluster_status__number_ranges,
+  3,  carillon__v1__cluster_status__number_ranges,
   (ProtobufCMessageInit) carillon__v1__cluster_status__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3321,7 +3219,7 @@ const ProtobufCMessageDescriptor carillon__v1__get_zones_request__descriptor =
   (ProtobufCMessageInit) carillon__v1__get_zones_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__zone_data__field_descriptors[5] =
+static const ProtobufCFieldDescriptor carillon__v1__zone_data__field_descriptors[4] =
 {
   {
     "hash",
@@ -3360,18 +3258,6 @@ static const ProtobufCFieldDescriptor carillon__v1__zone_data__field_descriptors
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "apply_time",
-    4,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_MESSAGE,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__ZoneData, apply_time),
-    &google__protobuf__timestamp__descriptor,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
     "names",
     5,
     PROTOBUF_C_LABEL_REPEATED,
@@ -3385,16 +3271,16 @@ static const ProtobufCFieldDescriptor carillon__v1__zone_data__field_descriptors
   },
 };
 static const unsigned carillon__v1__zone_data__field_indices_by_name[] = {
-  3,   /* field[3] = apply_time */
   0,   /* field[0] = hash */
-  4,   /* field[4] = names */
+  3,   /* field[3] = names */
   1,   /* field[1] = release */
   2,   /* field[2] = zones */
 };
-static const ProtobufCIntRange carillon__v1__zone_data__number_ranges[1 + 1] =
+static const ProtobufCIntRange carillon__v1__zone_data__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 5, 3 },
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor carillon__v1__zone_data__descriptor =
 {
@@ -3404,10 +3290,10 @@ const ProtobufCMessageDescriptor carillon__v1__zone_data__descriptor =
   "Carillon__V1__ZoneData",
   "carillon.v1",
   sizeof(Carillon__V1__ZoneData),
-  5,
+  4,
   carillon__v1__zone_data__field_descriptors,
   carillon__v1__zone_data__field_indices_by_name,
-  1,  carillon__v1__zone_data__number_ranges,
+  2,  carillon__v1__zone_data__number_ranges,
   (ProtobufCMessageInit) carillon__v1__zone_data__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

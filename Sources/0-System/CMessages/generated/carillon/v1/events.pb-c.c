@@ -226,7 +226,7 @@ const ProtobufCMessageDescriptor carillon__v1__event__headers_entry__descriptor 
   (ProtobufCMessageInit) carillon__v1__event__headers_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__event__field_descriptors[19] =
+static const ProtobufCFieldDescriptor carillon__v1__event__field_descriptors[18] =
 {
   {
     "id",
@@ -421,18 +421,6 @@ static const ProtobufCFieldDescriptor carillon__v1__event__field_descriptors[19]
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "stopped_listeners",
-    19,
-    PROTOBUF_C_LABEL_REPEATED,
-    PROTOBUF_C_TYPE_BYTES,
-    offsetof(Carillon__V1__Event, n_stopped_listeners),
-    offsetof(Carillon__V1__Event, stopped_listeners),
-    NULL,
-    &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
     "redacted",
     20,
     PROTOBUF_C_LABEL_REPEATED,
@@ -467,22 +455,22 @@ static const unsigned carillon__v1__event__field_indices_by_name[] = {
   0,   /* field[0] = id */
   6,   /* field[6] = key */
   2,   /* field[2] = name */
-  18,   /* field[18] = not_before_time */
+  17,   /* field[17] = not_before_time */
   1,   /* field[1] = offset */
   3,   /* field[3] = payload */
-  17,   /* field[17] = redacted */
+  16,   /* field[16] = redacted */
   11,   /* field[11] = replayed */
   5,   /* field[5] = source */
-  16,   /* field[16] = stopped_listeners */
   10,   /* field[10] = system */
   7,   /* field[7] = time */
   15,   /* field[15] = trace */
 };
-static const ProtobufCIntRange carillon__v1__event__number_ranges[2 + 1] =
+static const ProtobufCIntRange carillon__v1__event__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 16, 13 },
-  { 0, 19 }
+  { 20, 16 },
+  { 0, 18 }
 };
 const ProtobufCMessageDescriptor carillon__v1__event__descriptor =
 {
@@ -492,10 +480,10 @@ const ProtobufCMessageDescriptor carillon__v1__event__descriptor =
   "Carillon__V1__Event",
   "carillon.v1",
   sizeof(Carillon__V1__Event),
-  19,
+  18,
   carillon__v1__event__field_descriptors,
   carillon__v1__event__field_indices_by_name,
-  2,  carillon__v1__event__number_ranges,
+  3,  carillon__v1__event__number_ranges,
   (ProtobufCMessageInit) carillon__v1__event__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -533,7 +533,7 @@ const ProtobufCEnumDescriptor carillon__v1__execution__child_policy__descriptor 
   carillon__v1__execution__child_policy__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue carillon__v1__execution__origin__enum_values_by_number[11] =
+static const ProtobufCEnumValue carillon__v1__execution__origin__enum_values_by_number[10] =
 {
   { "ORIGIN_UNSPECIFIED", "CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED", 0 },
   { "CALL", "CARILLON__V1__EXECUTION__ORIGIN__CALL", 1 },
@@ -543,24 +543,22 @@ static const ProtobufCEnumValue carillon__v1__execution__origin__enum_values_by_
   { "PARENT", "CARILLON__V1__EXECUTION__ORIGIN__PARENT", 5 },
   { "REQUEUE", "CARILLON__V1__EXECUTION__ORIGIN__REQUEUE", 6 },
   { "BACKFILL", "CARILLON__V1__EXECUTION__ORIGIN__BACKFILL", 7 },
-  { "REPLAY", "CARILLON__V1__EXECUTION__ORIGIN__REPLAY", 8 },
   { "HANDLER", "CARILLON__V1__EXECUTION__ORIGIN__HANDLER", 9 },
   { "BOOT", "CARILLON__V1__EXECUTION__ORIGIN__BOOT", 10 },
 };
 static const ProtobufCIntRange carillon__v1__execution__origin__value_ranges[] = {
-{0, 0},{0, 11}
+{0, 0},{9, 8},{0, 10}
 };
-static const ProtobufCEnumValueIndex carillon__v1__execution__origin__enum_values_by_name[11] =
+static const ProtobufCEnumValueIndex carillon__v1__execution__origin__enum_values_by_name[10] =
 {
   { "BACKFILL", 7 },
-  { "BOOT", 10 },
+  { "BOOT", 9 },
   { "CALL", 1 },
   { "EVENT", 4 },
-  { "HANDLER", 9 },
+  { "HANDLER", 8 },
   { "MANUAL", 2 },
   { "ORIGIN_UNSPECIFIED", 0 },
   { "PARENT", 5 },
-  { "REPLAY", 8 },
   { "REQUEUE", 6 },
   { "SCHEDULE", 3 },
 };
@@ -571,15 +569,15 @@ const ProtobufCEnumDescriptor carillon__v1__execution__origin__descriptor =
   "Origin",
   "Carillon__V1__Execution__Origin",
   "carillon.v1",
-  11,
+  10,
   carillon__v1__execution__origin__enum_values_by_number,
-  11,
+  10,
   carillon__v1__execution__origin__enum_values_by_name,
-  1,
+  2,
   carillon__v1__execution__origin__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors[82] =
+static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors[79] =
 {
   {
     "id",
@@ -774,18 +772,6 @@ static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "update_time",
-    17,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_MESSAGE,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Execution, update_time),
-    &google__protobuf__timestamp__descriptor,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
     "labels",
     18,
     PROTOBUF_C_LABEL_REPEATED,
@@ -806,18 +792,6 @@ static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors
     offsetof(Carillon__V1__Execution, creator),
     NULL,
     &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "version",
-    20,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_UINT64,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Execution, version),
-    NULL,
-    NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
@@ -1254,18 +1228,6 @@ static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "redacted",
-    57,
-    PROTOBUF_C_LABEL_REPEATED,
-    PROTOBUF_C_TYPE_BYTES,
-    offsetof(Carillon__V1__Execution, n_redacted),
-    offsetof(Carillon__V1__Execution, redacted),
-    NULL,
-    &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
     "payload_bytes",
     58,
     PROTOBUF_C_LABEL_NONE,
@@ -1567,100 +1529,100 @@ static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors
   },
 };
 static const unsigned carillon__v1__execution__field_indices_by_name[] = {
-  51,   /* field[51] = approval */
+  49,   /* field[49] = approval */
   6,   /* field[6] = attempt */
-  24,   /* field[24] = attempts */
-  78,   /* field[78] = awaiting_reboot */
-  31,   /* field[31] = bundle */
-  63,   /* field[63] = cancel_reason */
+  22,   /* field[22] = attempts */
+  75,   /* field[75] = awaiting_reboot */
+  29,   /* field[29] = bundle */
+  60,   /* field[60] = cancel_reason */
   14,   /* field[14] = cancelling */
-  42,   /* field[42] = causation */
-  37,   /* field[37] = child_policy */
-  38,   /* field[38] = children */
-  39,   /* field[39] = children_open */
-  70,   /* field[70] = command */
-  29,   /* field[29] = concurrency_key */
+  40,   /* field[40] = causation */
+  35,   /* field[35] = child_policy */
+  36,   /* field[36] = children */
+  37,   /* field[37] = children_open */
+  67,   /* field[67] = command */
+  27,   /* field[27] = concurrency_key */
   9,   /* field[9] = content_type */
-  43,   /* field[43] = correlation */
+  41,   /* field[41] = correlation */
   15,   /* field[15] = create_time */
-  18,   /* field[18] = creator */
-  27,   /* field[27] = dead_letter */
-  28,   /* field[28] = dedup_key */
-  81,   /* field[81] = dismissed */
-  66,   /* field[66] = disposition */
-  35,   /* field[35] = due */
-  20,   /* field[20] = due_time */
-  23,   /* field[23] = duration */
-  26,   /* field[26] = end_reason */
-  22,   /* field[22] = end_time */
+  17,   /* field[17] = creator */
+  25,   /* field[25] = dead_letter */
+  26,   /* field[26] = dedup_key */
+  78,   /* field[78] = dismissed */
+  63,   /* field[63] = disposition */
+  33,   /* field[33] = due */
+  18,   /* field[18] = due_time */
+  21,   /* field[21] = duration */
+  24,   /* field[24] = end_reason */
+  20,   /* field[20] = end_time */
   12,   /* field[12] = error */
-  71,   /* field[71] = failed_part */
-  30,   /* field[30] = fairness_key */
-  47,   /* field[47] = finish_by_time */
-  55,   /* field[55] = flow_depth */
-  32,   /* field[32] = handler */
-  65,   /* field[65] = host */
+  68,   /* field[68] = failed_part */
+  28,   /* field[28] = fairness_key */
+  45,   /* field[45] = finish_by_time */
+  53,   /* field[53] = flow_depth */
+  30,   /* field[30] = handler */
+  62,   /* field[62] = host */
   0,   /* field[0] = id */
-  69,   /* field[69] = item */
+  66,   /* field[66] = item */
   2,   /* field[2] = job */
   3,   /* field[3] = job_version */
-  17,   /* field[17] = labels */
-  49,   /* field[49] = log_bytes */
-  50,   /* field[50] = log_dropped_bytes */
-  62,   /* field[62] = logs */
-  76,   /* field[76] = lost_hosts */
+  16,   /* field[16] = labels */
+  47,   /* field[47] = log_bytes */
+  48,   /* field[48] = log_dropped_bytes */
+  59,   /* field[59] = logs */
+  73,   /* field[73] = lost_hosts */
   7,   /* field[7] = max_attempts */
-  33,   /* field[33] = module */
-  48,   /* field[48] = not_before_time */
-  77,   /* field[77] = omitted_hosts */
-  34,   /* field[34] = origin */
-  72,   /* field[72] = parameters */
-  36,   /* field[36] = parent */
+  31,   /* field[31] = module */
+  46,   /* field[46] = not_before_time */
+  74,   /* field[74] = omitted_hosts */
+  32,   /* field[32] = origin */
+  69,   /* field[69] = parameters */
+  34,   /* field[34] = parent */
   8,   /* field[8] = payload */
-  57,   /* field[57] = payload_bytes */
-  53,   /* field[53] = placement */
-  52,   /* field[52] = pools */
+  54,   /* field[54] = payload_bytes */
+  51,   /* field[51] = placement */
+  50,   /* field[50] = pools */
   5,   /* field[5] = priority */
-  45,   /* field[45] = progress */
+  43,   /* field[43] = progress */
   4,   /* field[4] = queue */
-  56,   /* field[56] = redacted */
-  79,   /* field[79] = report_error */
-  41,   /* field[41] = requeued_as */
-  40,   /* field[40] = requeued_from */
+  76,   /* field[76] = report_error */
+  39,   /* field[39] = requeued_as */
+  38,   /* field[38] = requeued_from */
   10,   /* field[10] = result */
-  58,   /* field[58] = result_bytes */
+  55,   /* field[55] = result_bytes */
   11,   /* field[11] = result_content_type */
-  60,   /* field[60] = retry */
-  74,   /* field[74] = run */
-  75,   /* field[75] = run_host */
-  46,   /* field[46] = start_by_time */
-  21,   /* field[21] = start_time */
+  57,   /* field[57] = retry */
+  71,   /* field[71] = run */
+  72,   /* field[72] = run_host */
+  44,   /* field[44] = start_by_time */
+  19,   /* field[19] = start_time */
   1,   /* field[1] = state */
-  64,   /* field[64] = step */
-  73,   /* field[73] = stop_error */
-  54,   /* field[54] = target */
-  61,   /* field[61] = timeouts */
-  44,   /* field[44] = trace */
-  16,   /* field[16] = update_time */
-  19,   /* field[19] = version */
+  61,   /* field[61] = step */
+  70,   /* field[70] = stop_error */
+  52,   /* field[52] = target */
+  58,   /* field[58] = timeouts */
+  42,   /* field[42] = trace */
   13,   /* field[13] = waiting */
-  59,   /* field[59] = warnings */
-  80,   /* field[80] = watched */
-  25,   /* field[25] = worker */
-  67,   /* field[67] = worker_host */
-  68,   /* field[68] = worker_lost_time */
+  56,   /* field[56] = warnings */
+  77,   /* field[77] = watched */
+  23,   /* field[23] = worker */
+  64,   /* field[64] = worker_host */
+  65,   /* field[65] = worker_lost_time */
 };
-static const ProtobufCIntRange carillon__v1__execution__number_ranges[8 + 1] =
+static const ProtobufCIntRange carillon__v1__execution__number_ranges[11 + 1] =
 {
   { 1, 0 },
-  { 70, 64 },
-  { 75, 66 },
-  { 85, 72 },
-  { 89, 73 },
-  { 100, 74 },
-  { 140, 79 },
-  { 146, 80 },
-  { 0, 82 }
+  { 18, 16 },
+  { 21, 18 },
+  { 58, 54 },
+  { 70, 61 },
+  { 75, 63 },
+  { 85, 69 },
+  { 89, 70 },
+  { 100, 71 },
+  { 140, 76 },
+  { 146, 77 },
+  { 0, 79 }
 };
 const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
 {
@@ -1670,10 +1632,10 @@ const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
   "Carillon__V1__Execution",
   "carillon.v1",
   sizeof(Carillon__V1__Execution),
-  82,
+  79,
   carillon__v1__execution__field_descriptors,
   carillon__v1__execution__field_indices_by_name,
-  8,  carillon__v1__execution__number_ranges,
+  11,  carillon__v1__execution__number_ranges,
   (ProtobufCMessageInit) carillon__v1__execution__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1974,7 +1936,7 @@ const ProtobufCEnumDescriptor carillon__v1__waiting__subject__descriptor =
   carillon__v1__waiting__subject__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__waiting__field_descriptors[7] =
+static const ProtobufCFieldDescriptor carillon__v1__waiting__field_descriptors[6] =
 {
   {
     "reason",
@@ -2037,18 +1999,6 @@ static const ProtobufCFieldDescriptor carillon__v1__waiting__field_descriptors[7
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "estimate",
-    6,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_MESSAGE,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Waiting, estimate),
-    &google__protobuf__duration__descriptor,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
     "subject",
     7,
     PROTOBUF_C_LABEL_NONE,
@@ -2064,16 +2014,16 @@ static const ProtobufCFieldDescriptor carillon__v1__waiting__field_descriptors[7
 static const unsigned carillon__v1__waiting__field_indices_by_name[] = {
   3,   /* field[3] = behind */
   1,   /* field[1] = detail */
-  5,   /* field[5] = estimate */
   2,   /* field[2] = on */
   0,   /* field[0] = reason */
-  6,   /* field[6] = subject */
+  5,   /* field[5] = subject */
   4,   /* field[4] = until_time */
 };
-static const ProtobufCIntRange carillon__v1__waiting__number_ranges[1 + 1] =
+static const ProtobufCIntRange carillon__v1__waiting__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 7, 5 },
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor carillon__v1__waiting__descriptor =
 {
@@ -2083,10 +2033,10 @@ const ProtobufCMessageDescriptor carillon__v1__waiting__descriptor =
   "Carillon__V1__Waiting",
   "carillon.v1",
   sizeof(Carillon__V1__Waiting),
-  7,
+  6,
   carillon__v1__waiting__field_descriptors,
   carillon__v1__waiting__field_indices_by_name,
-  1,  carillon__v1__waiting__number_ranges,
+  2,  carillon__v1__waiting__number_ranges,
   (ProtobufCMessageInit) carillon__v1__waiting__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2132,7 +2082,7 @@ const ProtobufCEnumDescriptor carillon__v1__attempt__outcome__descriptor =
   carillon__v1__attempt__outcome__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__attempt__field_descriptors[23] =
+static const ProtobufCFieldDescriptor carillon__v1__attempt__field_descriptors[22] =
 {
   {
     "number",
@@ -2261,18 +2211,6 @@ static const ProtobufCFieldDescriptor carillon__v1__attempt__field_descriptors[2
     PROTOBUF_C_TYPE_UINT32,
     0,   /* quantifier_offset */
     offsetof(Carillon__V1__Attempt, signal),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "log_start",
-    12,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_UINT64,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Attempt, log_start),
     NULL,
     NULL,
     0,             /* flags */
@@ -2412,34 +2350,34 @@ static const ProtobufCFieldDescriptor carillon__v1__attempt__field_descriptors[2
   },
 };
 static const unsigned carillon__v1__attempt__field_indices_by_name[] = {
-  16,   /* field[16] = cpu_time */
+  15,   /* field[15] = cpu_time */
   6,   /* field[6] = duration */
   5,   /* field[5] = end_time */
   8,   /* field[8] = error */
   9,   /* field[9] = exit_code */
-  19,   /* field[19] = handler_duration */
-  14,   /* field[14] = handler_version */
-  22,   /* field[22] = host */
-  20,   /* field[20] = log_bytes */
-  21,   /* field[21] = log_dropped_bytes */
-  12,   /* field[12] = log_end */
-  11,   /* field[11] = log_start */
+  18,   /* field[18] = handler_duration */
+  13,   /* field[13] = handler_version */
+  21,   /* field[21] = host */
+  19,   /* field[19] = log_bytes */
+  20,   /* field[20] = log_dropped_bytes */
+  11,   /* field[11] = log_end */
   0,   /* field[0] = number */
   7,   /* field[7] = outcome */
-  15,   /* field[15] = peak_memory_bytes */
-  18,   /* field[18] = reason */
-  13,   /* field[13] = retry_delay */
+  14,   /* field[14] = peak_memory_bytes */
+  17,   /* field[17] = reason */
+  12,   /* field[12] = retry_delay */
   2,   /* field[2] = session */
   10,   /* field[10] = signal */
   4,   /* field[4] = start_time */
   3,   /* field[3] = token */
-  17,   /* field[17] = unenforced */
+  16,   /* field[16] = unenforced */
   1,   /* field[1] = worker */
 };
-static const ProtobufCIntRange carillon__v1__attempt__number_ranges[1 + 1] =
+static const ProtobufCIntRange carillon__v1__attempt__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 23 }
+  { 13, 11 },
+  { 0, 22 }
 };
 const ProtobufCMessageDescriptor carillon__v1__attempt__descriptor =
 {
@@ -2449,14 +2387,14 @@ const ProtobufCMessageDescriptor carillon__v1__attempt__descriptor =
   "Carillon__V1__Attempt",
   "carillon.v1",
   sizeof(Carillon__V1__Attempt),
-  23,
+  22,
   carillon__v1__attempt__field_descriptors,
   carillon__v1__attempt__field_indices_by_name,
-  1,  carillon__v1__attempt__number_ranges,
+  2,  carillon__v1__attempt__number_ranges,
   (ProtobufCMessageInit) carillon__v1__attempt__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__due_time__field_descriptors[11] =
+static const ProtobufCFieldDescriptor carillon__v1__due_time__field_descriptors[7] =
 {
   {
     "schedule",
@@ -2467,18 +2405,6 @@ static const ProtobufCFieldDescriptor carillon__v1__due_time__field_descriptors[
     offsetof(Carillon__V1__DueTime, schedule),
     NULL,
     &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "schedule_version",
-    2,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_UINT64,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__DueTime, schedule_version),
-    NULL,
-    NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
@@ -2543,42 +2469,6 @@ static const ProtobufCFieldDescriptor carillon__v1__due_time__field_descriptors[
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "range",
-    8,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_MESSAGE,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__DueTime, range),
-    &carillon__v1__time_range__descriptor,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "previous_success_time",
-    9,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_MESSAGE,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__DueTime, previous_success_time),
-    &google__protobuf__timestamp__descriptor,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "late",
-    10,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BOOL,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__DueTime, late),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
     "backfill",
     11,
     PROTOBUF_C_LABEL_NONE,
@@ -2592,22 +2482,20 @@ static const ProtobufCFieldDescriptor carillon__v1__due_time__field_descriptors[
   },
 };
 static const unsigned carillon__v1__due_time__field_indices_by_name[] = {
-  10,   /* field[10] = backfill */
-  2,   /* field[2] = due_time */
-  4,   /* field[4] = fire_time */
-  5,   /* field[5] = grant_time */
-  3,   /* field[3] = jittered_time */
-  9,   /* field[9] = late */
-  8,   /* field[8] = previous_success_time */
-  7,   /* field[7] = range */
+  6,   /* field[6] = backfill */
+  1,   /* field[1] = due_time */
+  3,   /* field[3] = fire_time */
+  4,   /* field[4] = grant_time */
+  2,   /* field[2] = jittered_time */
   0,   /* field[0] = schedule */
-  1,   /* field[1] = schedule_version */
-  6,   /* field[6] = stands_for */
+  5,   /* field[5] = stands_for */
 };
-static const ProtobufCIntRange carillon__v1__due_time__number_ranges[1 + 1] =
+static const ProtobufCIntRange carillon__v1__due_time__number_ranges[3 + 1] =
 {
   { 1, 0 },
-  { 0, 11 }
+  { 3, 1 },
+  { 11, 6 },
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor carillon__v1__due_time__descriptor =
 {
@@ -2617,14 +2505,14 @@ const ProtobufCMessageDescriptor carillon__v1__due_time__descriptor =
   "Carillon__V1__DueTime",
   "carillon.v1",
   sizeof(Carillon__V1__DueTime),
-  11,
+  7,
   carillon__v1__due_time__field_descriptors,
   carillon__v1__due_time__field_indices_by_name,
-  1,  carillon__v1__due_time__number_ranges,
+  3,  carillon__v1__due_time__number_ranges,
   (ProtobufCMessageInit) carillon__v1__due_time__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__execution_progress__field_descriptors[3] =
+static const ProtobufCFieldDescriptor carillon__v1__execution_progress__field_descriptors[2] =
 {
   {
     "percent",
@@ -2650,28 +2538,15 @@ static const ProtobufCFieldDescriptor carillon__v1__execution_progress__field_de
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
-  {
-    "time",
-    3,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_MESSAGE,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__ExecutionProgress, time),
-    &google__protobuf__timestamp__descriptor,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
 };
 static const unsigned carillon__v1__execution_progress__field_indices_by_name[] = {
   1,   /* field[1] = message */
   0,   /* field[0] = percent */
-  2,   /* field[2] = time */
 };
 static const ProtobufCIntRange carillon__v1__execution_progress__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 2 }
 };
 const ProtobufCMessageDescriptor carillon__v1__execution_progress__descriptor =
 {
@@ -2681,7 +2556,7 @@ const ProtobufCMessageDescriptor carillon__v1__execution_progress__descriptor =
   "Carillon__V1__ExecutionProgress",
   "carillon.v1",
   sizeof(Carillon__V1__ExecutionProgress),
-  3,
+  2,
   carillon__v1__execution_progress__field_descriptors,
   carillon__v1__execution_progress__field_indices_by_name,
   1,  carillon__v1__execution_progress__number_ranges,
@@ -3882,7 +3757,7 @@ const ProtobufCMessageDescriptor carillon__v1__await_execution_request__descript
   (ProtobufCMessageInit) carillon__v1__await_execution_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__cancel_execution_request__field_descriptors[4] =
+static const ProtobufCFieldDescriptor carillon__v1__cancel_execution_request__field_descriptors[3] =
 {
   {
     "execution",
@@ -3920,29 +3795,16 @@ static const ProtobufCFieldDescriptor carillon__v1__cancel_execution_request__fi
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
-  {
-    "expected_version",
-    4,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_UINT64,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__CancelExecutionRequest, expected_version),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
 };
 static const unsigned carillon__v1__cancel_execution_request__field_indices_by_name[] = {
   0,   /* field[0] = execution */
-  3,   /* field[3] = expected_version */
   2,   /* field[2] = grace */
   1,   /* field[1] = reason */
 };
 static const ProtobufCIntRange carillon__v1__cancel_execution_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor carillon__v1__cancel_execution_request__descriptor =
 {
@@ -3952,7 +3814,7 @@ const ProtobufCMessageDescriptor carillon__v1__cancel_execution_request__descrip
   "Carillon__V1__CancelExecutionRequest",
   "carillon.v1",
   sizeof(Carillon__V1__CancelExecutionRequest),
-  4,
+  3,
   carillon__v1__cancel_execution_request__field_descriptors,
   carillon__v1__cancel_execution_request__field_indices_by_name,
   1,  carillon__v1__cancel_execution_request__number_ranges,
@@ -4049,7 +3911,7 @@ const ProtobufCMessageDescriptor carillon__v1__abandon_execution_request__descri
   (ProtobufCMessageInit) carillon__v1__abandon_execution_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__delete_execution_request__field_descriptors[2] =
+static const ProtobufCFieldDescriptor carillon__v1__delete_execution_request__field_descriptors[1] =
 {
   {
     "execution",
@@ -4063,27 +3925,14 @@ static const ProtobufCFieldDescriptor carillon__v1__delete_execution_request__fi
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
-  {
-    "expected_version",
-    2,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_UINT64,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__DeleteExecutionRequest, expected_version),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
 };
 static const unsigned carillon__v1__delete_execution_request__field_indices_by_name[] = {
   0,   /* field[0] = execution */
-  1,   /* field[1] = expected_version */
 };
 static const ProtobufCIntRange carillon__v1__delete_execution_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 1 }
 };
 const ProtobufCMessageDescriptor carillon__v1__delete_execution_request__descriptor =
 {
@@ -4093,7 +3942,7 @@ const ProtobufCMessageDescriptor carillon__v1__delete_execution_request__descrip
   "Carillon__V1__DeleteExecutionRequest",
   "carillon.v1",
   sizeof(Carillon__V1__DeleteExecutionRequest),
-  2,
+  1,
   carillon__v1__delete_execution_request__field_descriptors,
   carillon__v1__delete_execution_request__field_indices_by_name,
   1,  carillon__v1__delete_execution_request__number_ranges,
@@ -5110,7 +4959,7 @@ const ProtobufCMessageDescriptor carillon__v1__list_logs_request__descriptor =
   (ProtobufCMessageInit) carillon__v1__list_logs_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__list_logs_response__field_descriptors[7] =
+static const ProtobufCFieldDescriptor carillon__v1__list_logs_response__field_descriptors[6] =
 {
   {
     "lines",
@@ -5131,18 +4980,6 @@ static const ProtobufCFieldDescriptor carillon__v1__list_logs_response__field_de
     PROTOBUF_C_TYPE_BYTES,
     0,   /* quantifier_offset */
     offsetof(Carillon__V1__ListLogsResponse, next_page_token),
-    NULL,
-    &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "previous_page_token",
-    3,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BYTES,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__ListLogsResponse, previous_page_token),
     NULL,
     &protobuf_c_empty_string,
     0,             /* flags */
@@ -5198,18 +5035,18 @@ static const ProtobufCFieldDescriptor carillon__v1__list_logs_response__field_de
   },
 };
 static const unsigned carillon__v1__list_logs_response__field_indices_by_name[] = {
-  4,   /* field[4] = dropped_bytes */
-  6,   /* field[6] = follow_position */
+  3,   /* field[3] = dropped_bytes */
+  5,   /* field[5] = follow_position */
   0,   /* field[0] = lines */
   1,   /* field[1] = next_page_token */
-  5,   /* field[5] = open */
-  2,   /* field[2] = previous_page_token */
-  3,   /* field[3] = truncated */
+  4,   /* field[4] = open */
+  2,   /* field[2] = truncated */
 };
-static const ProtobufCIntRange carillon__v1__list_logs_response__number_ranges[1 + 1] =
+static const ProtobufCIntRange carillon__v1__list_logs_response__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 4, 2 },
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor carillon__v1__list_logs_response__descriptor =
 {
@@ -5219,10 +5056,10 @@ const ProtobufCMessageDescriptor carillon__v1__list_logs_response__descriptor =
   "Carillon__V1__ListLogsResponse",
   "carillon.v1",
   sizeof(Carillon__V1__ListLogsResponse),
-  7,
+  6,
   carillon__v1__list_logs_response__field_descriptors,
   carillon__v1__list_logs_response__field_indices_by_name,
-  1,  carillon__v1__list_logs_response__number_ranges,
+  2,  carillon__v1__list_logs_response__number_ranges,
   (ProtobufCMessageInit) carillon__v1__list_logs_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -2221,7 +2221,7 @@ const ProtobufCMessageDescriptor carillon__v1__flow_step__descriptor =
   (ProtobufCMessageInit) carillon__v1__flow_step__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__job_revision__cause__enum_values_by_number[8] =
+static const ProtobufCEnumValue carillon__v1__job_revision__cause__enum_values_by_number[9] =
 {
   { "CAUSE_UNSPECIFIED", "CARILLON__V1__JOB_REVISION__CAUSE__CAUSE_UNSPECIFIED", 0 },
   { "CREATED", "CARILLON__V1__JOB_REVISION__CAUSE__CREATED", 1 },
@@ -2231,11 +2231,12 @@ static const ProtobufCEnumValue carillon__v1__job_revision__cause__enum_values_b
   { "DISABLED", "CARILLON__V1__JOB_REVISION__CAUSE__DISABLED", 5 },
   { "SCHEDULE_CHANGED", "CARILLON__V1__JOB_REVISION__CAUSE__SCHEDULE_CHANGED", 6 },
   { "ROLLED_BACK", "CARILLON__V1__JOB_REVISION__CAUSE__ROLLED_BACK", 7 },
+  { "UPGRADED", "CARILLON__V1__JOB_REVISION__CAUSE__UPGRADED", 8 },
 };
 static const ProtobufCIntRange carillon__v1__job_revision__cause__value_ranges[] = {
-{0, 0},{0, 8}
+{0, 0},{0, 9}
 };
-static const ProtobufCEnumValueIndex carillon__v1__job_revision__cause__enum_values_by_name[8] =
+static const ProtobufCEnumValueIndex carillon__v1__job_revision__cause__enum_values_by_name[9] =
 {
   { "CAUSE_UNSPECIFIED", 0 },
   { "CREATED", 1 },
@@ -2245,6 +2246,7 @@ static const ProtobufCEnumValueIndex carillon__v1__job_revision__cause__enum_val
   { "ROLLED_BACK", 7 },
   { "SCHEDULE_CHANGED", 6 },
   { "UPDATED", 2 },
+  { "UPGRADED", 8 },
 };
 const ProtobufCEnumDescriptor carillon__v1__job_revision__cause__descriptor =
 {
@@ -2253,9 +2255,9 @@ const ProtobufCEnumDescriptor carillon__v1__job_revision__cause__descriptor =
   "Cause",
   "Carillon__V1__JobRevision__Cause",
   "carillon.v1",
-  8,
+  9,
   carillon__v1__job_revision__cause__enum_values_by_number,
-  8,
+  9,
   carillon__v1__job_revision__cause__enum_values_by_name,
   1,
   carillon__v1__job_revision__cause__value_ranges,

@@ -73,12 +73,6 @@ void   carillon__v1__module__version__init
   static const Carillon__V1__Module__Version init_value = CARILLON__V1__MODULE__VERSION__INIT;
   *message = init_value;
 }
-void   carillon__v1__module__labels_entry__init
-                     (Carillon__V1__Module__LabelsEntry         *message)
-{
-  static const Carillon__V1__Module__LabelsEntry init_value = CARILLON__V1__MODULE__LABELS_ENTRY__INIT;
-  *message = init_value;
-}
 void   carillon__v1__module__init
                      (Carillon__V1__Module         *message)
 {
@@ -565,7 +559,7 @@ const ProtobufCMessageDescriptor carillon__v1__download_bundle_response__descrip
   (ProtobufCMessageInit) carillon__v1__download_bundle_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__module__handler__field_descriptors[7] =
+static const ProtobufCFieldDescriptor carillon__v1__module__handler__field_descriptors[6] =
 {
   {
     "name",
@@ -586,18 +580,6 @@ static const ProtobufCFieldDescriptor carillon__v1__module__handler__field_descr
     PROTOBUF_C_TYPE_BYTES,
     0,   /* quantifier_offset */
     offsetof(Carillon__V1__Module__Handler, path),
-    NULL,
-    &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "description",
-    3,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BYTES,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Module__Handler, description),
     NULL,
     &protobuf_c_empty_string,
     0,             /* flags */
@@ -653,18 +635,18 @@ static const ProtobufCFieldDescriptor carillon__v1__module__handler__field_descr
   },
 };
 static const unsigned carillon__v1__module__handler__field_indices_by_name[] = {
-  2,   /* field[2] = description */
-  6,   /* field[6] = job */
+  5,   /* field[5] = job */
   0,   /* field[0] = name */
   1,   /* field[1] = path */
-  5,   /* field[5] = retries */
-  3,   /* field[3] = schedule */
-  4,   /* field[4] = timeout */
+  4,   /* field[4] = retries */
+  2,   /* field[2] = schedule */
+  3,   /* field[3] = timeout */
 };
-static const ProtobufCIntRange carillon__v1__module__handler__number_ranges[1 + 1] =
+static const ProtobufCIntRange carillon__v1__module__handler__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 4, 2 },
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor carillon__v1__module__handler__descriptor =
 {
@@ -674,10 +656,10 @@ const ProtobufCMessageDescriptor carillon__v1__module__handler__descriptor =
   "Carillon__V1__Module__Handler",
   "carillon.v1",
   sizeof(Carillon__V1__Module__Handler),
-  7,
+  6,
   carillon__v1__module__handler__field_descriptors,
   carillon__v1__module__handler__field_indices_by_name,
-  1,  carillon__v1__module__handler__number_ranges,
+  2,  carillon__v1__module__handler__number_ranges,
   (ProtobufCMessageInit) carillon__v1__module__handler__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1144,57 +1126,6 @@ const ProtobufCMessageDescriptor carillon__v1__module__version__descriptor =
   (ProtobufCMessageInit) carillon__v1__module__version__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__module__labels_entry__field_descriptors[2] =
-{
-  {
-    "key",
-    1,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BYTES,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Module__LabelsEntry, key),
-    NULL,
-    &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "value",
-    2,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BYTES,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Module__LabelsEntry, value),
-    NULL,
-    &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-};
-static const unsigned carillon__v1__module__labels_entry__field_indices_by_name[] = {
-  0,   /* field[0] = key */
-  1,   /* field[1] = value */
-};
-static const ProtobufCIntRange carillon__v1__module__labels_entry__number_ranges[1 + 1] =
-{
-  { 1, 0 },
-  { 0, 2 }
-};
-const ProtobufCMessageDescriptor carillon__v1__module__labels_entry__descriptor =
-{
-  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
-  "carillon.v1.Module.LabelsEntry",
-  "LabelsEntry",
-  "Carillon__V1__Module__LabelsEntry",
-  "carillon.v1",
-  sizeof(Carillon__V1__Module__LabelsEntry),
-  2,
-  carillon__v1__module__labels_entry__field_descriptors,
-  carillon__v1__module__labels_entry__field_indices_by_name,
-  1,  carillon__v1__module__labels_entry__number_ranges,
-  (ProtobufCMessageInit) carillon__v1__module__labels_entry__init,
-  NULL,NULL,NULL    /* reserved[123] */
-};
 static const ProtobufCEnumValue carillon__v1__module__state__enum_values_by_number[3] =
 {
   { "STATE_UNSPECIFIED", "CARILLON__V1__MODULE__STATE__STATE_UNSPECIFIED", 0 },
@@ -1225,7 +1156,7 @@ const ProtobufCEnumDescriptor carillon__v1__module__state__descriptor =
   carillon__v1__module__state__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__module__field_descriptors[20] =
+static const ProtobufCFieldDescriptor carillon__v1__module__field_descriptors[18] =
 {
   {
     "name",
@@ -1372,18 +1303,6 @@ static const ProtobufCFieldDescriptor carillon__v1__module__field_descriptors[20
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "isolation",
-    13,
-    PROTOBUF_C_LABEL_REPEATED,
-    PROTOBUF_C_TYPE_BYTES,
-    offsetof(Carillon__V1__Module, n_isolation),
-    offsetof(Carillon__V1__Module, isolation),
-    NULL,
-    &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
     "create_time",
     16,
     PROTOBUF_C_LABEL_NONE,
@@ -1403,18 +1322,6 @@ static const ProtobufCFieldDescriptor carillon__v1__module__field_descriptors[20
     0,   /* quantifier_offset */
     offsetof(Carillon__V1__Module, update_time),
     &google__protobuf__timestamp__descriptor,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "labels",
-    18,
-    PROTOBUF_C_LABEL_REPEATED,
-    PROTOBUF_C_TYPE_MESSAGE,
-    offsetof(Carillon__V1__Module, n_labels),
-    offsetof(Carillon__V1__Module, labels),
-    &carillon__v1__module__labels_entry__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -1470,31 +1377,30 @@ static const ProtobufCFieldDescriptor carillon__v1__module__field_descriptors[20
 };
 static const unsigned carillon__v1__module__field_indices_by_name[] = {
   5,   /* field[5] = bundle */
-  19,   /* field[19] = changes */
-  13,   /* field[13] = create_time */
-  16,   /* field[16] = creator */
+  17,   /* field[17] = changes */
+  12,   /* field[12] = create_time */
+  14,   /* field[14] = creator */
   7,   /* field[7] = description */
-  18,   /* field[18] = disabled */
+  16,   /* field[16] = disabled */
   10,   /* field[10] = emitters */
   8,   /* field[8] = handlers */
-  17,   /* field[17] = history */
+  15,   /* field[15] = history */
   1,   /* field[1] = id */
-  12,   /* field[12] = isolation */
-  15,   /* field[15] = labels */
   9,   /* field[9] = listeners */
   6,   /* field[6] = manifest */
   4,   /* field[4] = module_version */
   0,   /* field[0] = name */
   11,   /* field[11] = routes */
   3,   /* field[3] = state */
-  14,   /* field[14] = update_time */
+  13,   /* field[13] = update_time */
   2,   /* field[2] = version */
 };
-static const ProtobufCIntRange carillon__v1__module__number_ranges[2 + 1] =
+static const ProtobufCIntRange carillon__v1__module__number_ranges[3 + 1] =
 {
   { 1, 0 },
-  { 16, 13 },
-  { 0, 20 }
+  { 16, 12 },
+  { 19, 14 },
+  { 0, 18 }
 };
 const ProtobufCMessageDescriptor carillon__v1__module__descriptor =
 {
@@ -1504,10 +1410,10 @@ const ProtobufCMessageDescriptor carillon__v1__module__descriptor =
   "Carillon__V1__Module",
   "carillon.v1",
   sizeof(Carillon__V1__Module),
-  20,
+  18,
   carillon__v1__module__field_descriptors,
   carillon__v1__module__field_indices_by_name,
-  2,  carillon__v1__module__number_ranges,
+  3,  carillon__v1__module__number_ranges,
   (ProtobufCMessageInit) carillon__v1__module__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

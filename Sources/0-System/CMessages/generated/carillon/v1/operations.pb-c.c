@@ -13,12 +13,6 @@ void   carillon__v1__operation__failed_run__init
   static const Carillon__V1__Operation__FailedRun init_value = CARILLON__V1__OPERATION__FAILED_RUN__INIT;
   *message = init_value;
 }
-void   carillon__v1__operation__labels_entry__init
-                     (Carillon__V1__Operation__LabelsEntry         *message)
-{
-  static const Carillon__V1__Operation__LabelsEntry init_value = CARILLON__V1__OPERATION__LABELS_ENTRY__INIT;
-  *message = init_value;
-}
 void   carillon__v1__operation__init
                      (Carillon__V1__Operation         *message)
 {
@@ -132,58 +126,7 @@ const ProtobufCMessageDescriptor carillon__v1__operation__failed_run__descriptor
   (ProtobufCMessageInit) carillon__v1__operation__failed_run__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__operation__labels_entry__field_descriptors[2] =
-{
-  {
-    "key",
-    1,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BYTES,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Operation__LabelsEntry, key),
-    NULL,
-    &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "value",
-    2,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BYTES,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Operation__LabelsEntry, value),
-    NULL,
-    &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-};
-static const unsigned carillon__v1__operation__labels_entry__field_indices_by_name[] = {
-  0,   /* field[0] = key */
-  1,   /* field[1] = value */
-};
-static const ProtobufCIntRange carillon__v1__operation__labels_entry__number_ranges[1 + 1] =
-{
-  { 1, 0 },
-  { 0, 2 }
-};
-const ProtobufCMessageDescriptor carillon__v1__operation__labels_entry__descriptor =
-{
-  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
-  "carillon.v1.Operation.LabelsEntry",
-  "LabelsEntry",
-  "Carillon__V1__Operation__LabelsEntry",
-  "carillon.v1",
-  sizeof(Carillon__V1__Operation__LabelsEntry),
-  2,
-  carillon__v1__operation__labels_entry__field_descriptors,
-  carillon__v1__operation__labels_entry__field_indices_by_name,
-  1,  carillon__v1__operation__labels_entry__number_ranges,
-  (ProtobufCMessageInit) carillon__v1__operation__labels_entry__init,
-  NULL,NULL,NULL    /* reserved[123] */
-};
-static const ProtobufCEnumValue carillon__v1__operation__kind__enum_values_by_number[11] =
+static const ProtobufCEnumValue carillon__v1__operation__kind__enum_values_by_number[8] =
 {
   { "KIND_UNSPECIFIED", "CARILLON__V1__OPERATION__KIND__KIND_UNSPECIFIED", 0 },
   { "REQUEUE", "CARILLON__V1__OPERATION__KIND__REQUEUE", 1 },
@@ -193,26 +136,20 @@ static const ProtobufCEnumValue carillon__v1__operation__kind__enum_values_by_nu
   { "REPRIORITIZE", "CARILLON__V1__OPERATION__KIND__REPRIORITIZE", 5 },
   { "BACKFILL", "CARILLON__V1__OPERATION__KIND__BACKFILL", 6 },
   { "REPLAY", "CARILLON__V1__OPERATION__KIND__REPLAY", 7 },
-  { "RETENTION", "CARILLON__V1__OPERATION__KIND__RETENTION", 8 },
-  { "DELETE", "CARILLON__V1__OPERATION__KIND__DELETE", 9 },
-  { "MAKE_UP", "CARILLON__V1__OPERATION__KIND__MAKE_UP", 10 },
 };
 static const ProtobufCIntRange carillon__v1__operation__kind__value_ranges[] = {
-{0, 0},{0, 11}
+{0, 0},{0, 8}
 };
-static const ProtobufCEnumValueIndex carillon__v1__operation__kind__enum_values_by_name[11] =
+static const ProtobufCEnumValueIndex carillon__v1__operation__kind__enum_values_by_name[8] =
 {
   { "BACKFILL", 6 },
   { "CANCEL", 3 },
-  { "DELETE", 9 },
   { "DISCARD", 2 },
   { "KIND_UNSPECIFIED", 0 },
-  { "MAKE_UP", 10 },
   { "PURGE", 4 },
   { "REPLAY", 7 },
   { "REPRIORITIZE", 5 },
   { "REQUEUE", 1 },
-  { "RETENTION", 8 },
 };
 const ProtobufCEnumDescriptor carillon__v1__operation__kind__descriptor =
 {
@@ -221,9 +158,9 @@ const ProtobufCEnumDescriptor carillon__v1__operation__kind__descriptor =
   "Kind",
   "Carillon__V1__Operation__Kind",
   "carillon.v1",
-  11,
+  8,
   carillon__v1__operation__kind__enum_values_by_number,
-  11,
+  8,
   carillon__v1__operation__kind__enum_values_by_name,
   1,
   carillon__v1__operation__kind__value_ranges,
@@ -265,7 +202,7 @@ const ProtobufCEnumDescriptor carillon__v1__operation__state__descriptor =
   carillon__v1__operation__state__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__operation__field_descriptors[27] =
+static const ProtobufCFieldDescriptor carillon__v1__operation__field_descriptors[26] =
 {
   {
     "id",
@@ -419,18 +356,6 @@ static const ProtobufCFieldDescriptor carillon__v1__operation__field_descriptors
     0,   /* quantifier_offset */
     offsetof(Carillon__V1__Operation, update_time),
     &google__protobuf__timestamp__descriptor,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "labels",
-    18,
-    PROTOBUF_C_LABEL_REPEATED,
-    PROTOBUF_C_TYPE_MESSAGE,
-    offsetof(Carillon__V1__Operation, n_labels),
-    offsetof(Carillon__V1__Operation, labels),
-    &carillon__v1__operation__labels_entry__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -593,39 +518,39 @@ static const ProtobufCFieldDescriptor carillon__v1__operation__field_descriptors
   },
 };
 static const unsigned carillon__v1__operation__field_indices_by_name[] = {
-  20,   /* field[20] = cancelled_by */
-  19,   /* field[19] = counting */
+  19,   /* field[19] = cancelled_by */
+  18,   /* field[18] = counting */
   11,   /* field[11] = create_time */
-  14,   /* field[14] = creator */
+  13,   /* field[13] = creator */
   7,   /* field[7] = description */
   4,   /* field[4] = done */
-  15,   /* field[15] = end_time */
+  14,   /* field[14] = end_time */
   8,   /* field[8] = error */
-  16,   /* field[16] = estimate */
+  15,   /* field[15] = estimate */
   5,   /* field[5] = failed */
-  25,   /* field[25] = failed_runs */
+  24,   /* field[24] = failed_runs */
   0,   /* field[0] = id */
   9,   /* field[9] = item_errors */
   1,   /* field[1] = kind */
-  13,   /* field[13] = labels */
-  24,   /* field[24] = live_runs */
-  22,   /* field[22] = priority */
-  21,   /* field[21] = range */
-  26,   /* field[26] = remaining_range */
-  17,   /* field[17] = selection */
+  23,   /* field[23] = live_runs */
+  21,   /* field[21] = priority */
+  20,   /* field[20] = range */
+  25,   /* field[25] = remaining_range */
+  16,   /* field[16] = selection */
   6,   /* field[6] = skipped */
   2,   /* field[2] = state */
-  18,   /* field[18] = subject */
+  17,   /* field[17] = subject */
   3,   /* field[3] = total */
   12,   /* field[12] = update_time */
   10,   /* field[10] = version */
-  23,   /* field[23] = warnings */
+  22,   /* field[22] = warnings */
 };
-static const ProtobufCIntRange carillon__v1__operation__number_ranges[2 + 1] =
+static const ProtobufCIntRange carillon__v1__operation__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 16, 11 },
-  { 0, 27 }
+  { 19, 13 },
+  { 0, 26 }
 };
 const ProtobufCMessageDescriptor carillon__v1__operation__descriptor =
 {
@@ -635,10 +560,10 @@ const ProtobufCMessageDescriptor carillon__v1__operation__descriptor =
   "Carillon__V1__Operation",
   "carillon.v1",
   sizeof(Carillon__V1__Operation),
-  27,
+  26,
   carillon__v1__operation__field_descriptors,
   carillon__v1__operation__field_indices_by_name,
-  2,  carillon__v1__operation__number_ranges,
+  3,  carillon__v1__operation__number_ranges,
   (ProtobufCMessageInit) carillon__v1__operation__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -347,7 +347,7 @@ const ProtobufCMessageDescriptor carillon__v1__queue__labels_entry__descriptor =
   (ProtobufCMessageInit) carillon__v1__queue__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__queue__field_descriptors[25] =
+static const ProtobufCFieldDescriptor carillon__v1__queue__field_descriptors[22] =
 {
   {
     "name",
@@ -356,18 +356,6 @@ static const ProtobufCFieldDescriptor carillon__v1__queue__field_descriptors[25]
     PROTOBUF_C_TYPE_BYTES,
     0,   /* quantifier_offset */
     offsetof(Carillon__V1__Queue, name),
-    NULL,
-    &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "id",
-    2,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BYTES,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Queue, id),
     NULL,
     &protobuf_c_empty_string,
     0,             /* flags */
@@ -482,18 +470,6 @@ static const ProtobufCFieldDescriptor carillon__v1__queue__field_descriptors[25]
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "aging",
-    12,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_MESSAGE,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Queue, aging),
-    &google__protobuf__duration__descriptor,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
     "concurrency_per_key",
     13,
     PROTOBUF_C_LABEL_NONE,
@@ -538,18 +514,6 @@ static const ProtobufCFieldDescriptor carillon__v1__queue__field_descriptors[25]
     offsetof(Carillon__V1__Queue, labels),
     &carillon__v1__queue__labels_entry__descriptor,
     NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "creator",
-    19,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BYTES,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Queue, creator),
-    NULL,
-    &protobuf_c_empty_string,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
@@ -651,38 +615,37 @@ static const ProtobufCFieldDescriptor carillon__v1__queue__field_descriptors[25]
   },
 };
 static const unsigned carillon__v1__queue__field_indices_by_name[] = {
-  11,   /* field[11] = aging */
-  20,   /* field[20] = blocked */
-  4,   /* field[4] = concurrency */
-  12,   /* field[12] = concurrency_per_key */
-  13,   /* field[13] = create_time */
-  16,   /* field[16] = creator */
-  19,   /* field[19] = delayed */
-  9,   /* field[9] = depth_limit */
-  10,   /* field[10] = depth_limit_per_key */
-  21,   /* field[21] = depths */
-  3,   /* field[3] = description */
-  1,   /* field[1] = id */
-  15,   /* field[15] = labels */
+  17,   /* field[17] = blocked */
+  3,   /* field[3] = concurrency */
+  10,   /* field[10] = concurrency_per_key */
+  11,   /* field[11] = create_time */
+  16,   /* field[16] = delayed */
+  8,   /* field[8] = depth_limit */
+  9,   /* field[9] = depth_limit_per_key */
+  18,   /* field[18] = depths */
+  2,   /* field[2] = description */
+  13,   /* field[13] = labels */
   0,   /* field[0] = name */
-  24,   /* field[24] = next_window */
-  22,   /* field[22] = oldest_pending_time */
-  6,   /* field[6] = pause */
-  17,   /* field[17] = pending */
-  5,   /* field[5] = rate */
-  18,   /* field[18] = running */
-  14,   /* field[14] = update_time */
-  2,   /* field[2] = version */
-  7,   /* field[7] = weights */
-  8,   /* field[8] = windows */
-  23,   /* field[23] = workers */
+  21,   /* field[21] = next_window */
+  19,   /* field[19] = oldest_pending_time */
+  5,   /* field[5] = pause */
+  14,   /* field[14] = pending */
+  4,   /* field[4] = rate */
+  15,   /* field[15] = running */
+  12,   /* field[12] = update_time */
+  1,   /* field[1] = version */
+  6,   /* field[6] = weights */
+  7,   /* field[7] = windows */
+  20,   /* field[20] = workers */
 };
-static const ProtobufCIntRange carillon__v1__queue__number_ranges[3 + 1] =
+static const ProtobufCIntRange carillon__v1__queue__number_ranges[5 + 1] =
 {
   { 1, 0 },
-  { 16, 13 },
-  { 30, 17 },
-  { 0, 25 }
+  { 3, 1 },
+  { 13, 10 },
+  { 16, 11 },
+  { 30, 14 },
+  { 0, 22 }
 };
 const ProtobufCMessageDescriptor carillon__v1__queue__descriptor =
 {
@@ -692,10 +655,10 @@ const ProtobufCMessageDescriptor carillon__v1__queue__descriptor =
   "Carillon__V1__Queue",
   "carillon.v1",
   sizeof(Carillon__V1__Queue),
-  25,
+  22,
   carillon__v1__queue__field_descriptors,
   carillon__v1__queue__field_indices_by_name,
-  3,  carillon__v1__queue__number_ranges,
+  5,  carillon__v1__queue__number_ranges,
   (ProtobufCMessageInit) carillon__v1__queue__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

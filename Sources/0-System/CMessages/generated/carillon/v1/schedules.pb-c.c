@@ -326,7 +326,7 @@ const ProtobufCEnumDescriptor carillon__v1__schedule__catch_up__descriptor =
   carillon__v1__schedule__catch_up__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__schedule__field_descriptors[50] =
+static const ProtobufCFieldDescriptor carillon__v1__schedule__field_descriptors[47] =
 {
   {
     "name",
@@ -761,18 +761,6 @@ static const ProtobufCFieldDescriptor carillon__v1__schedule__field_descriptors[
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "last_state",
-    44,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_ENUM,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Schedule, last_state),
-    &carillon__v1__execution__state__descriptor,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
     "runs",
     45,
     PROTOBUF_C_LABEL_NONE,
@@ -845,18 +833,6 @@ static const ProtobufCFieldDescriptor carillon__v1__schedule__field_descriptors[
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "words",
-    51,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BYTES,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Schedule, words),
-    NULL,
-    &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
     "to_be_computed",
     52,
     PROTOBUF_C_LABEL_NONE,
@@ -864,18 +840,6 @@ static const ProtobufCFieldDescriptor carillon__v1__schedule__field_descriptors[
     0,   /* quantifier_offset */
     offsetof(Carillon__V1__Schedule, to_be_computed),
     NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "last_success_time",
-    53,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_MESSAGE,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Schedule, last_success_time),
-    &google__protobuf__timestamp__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -931,9 +895,9 @@ static const ProtobufCFieldDescriptor carillon__v1__schedule__field_descriptors[
 };
 static const unsigned carillon__v1__schedule__field_indices_by_name[] = {
   6,   /* field[6] = at_time */
-  49,   /* field[49] = authors */
+  46,   /* field[46] = authors */
   25,   /* field[25] = buffer_limit */
-  40,   /* field[40] = buffered */
+  39,   /* field[39] = buffered */
   22,   /* field[22] = calendars */
   10,   /* field[10] = catch_up */
   27,   /* field[27] = catch_up_limit */
@@ -953,14 +917,12 @@ static const unsigned carillon__v1__schedule__field_indices_by_name[] = {
   16,   /* field[16] = labels */
   35,   /* field[35] = last_execution */
   34,   /* field[34] = last_run_time */
-  36,   /* field[36] = last_state */
-  45,   /* field[45] = last_success_time */
   28,   /* field[28] = lateness */
-  47,   /* field[47] = live_executions */
+  44,   /* field[44] = live_executions */
   20,   /* field[20] = max_runs */
-  39,   /* field[39] = missed */
+  38,   /* field[38] = missed */
   0,   /* field[0] = name */
-  48,   /* field[48] = next_run_skipped */
+  45,   /* field[45] = next_run_skipped */
   33,   /* field[33] = next_run_time */
   9,   /* field[9] = overlap */
   32,   /* field[32] = pause */
@@ -968,26 +930,28 @@ static const unsigned carillon__v1__schedule__field_indices_by_name[] = {
   11,   /* field[11] = payload */
   31,   /* field[31] = priority */
   30,   /* field[30] = queue */
-  37,   /* field[37] = runs */
-  42,   /* field[42] = skip_next */
-  41,   /* field[41] = skipped_times */
-  38,   /* field[38] = skips */
+  36,   /* field[36] = runs */
+  41,   /* field[41] = skip_next */
+  40,   /* field[40] = skipped_times */
+  37,   /* field[37] = skips */
   24,   /* field[24] = spread */
   18,   /* field[18] = start_time */
-  44,   /* field[44] = to_be_computed */
+  42,   /* field[42] = to_be_computed */
   15,   /* field[15] = update_time */
   2,   /* field[2] = version */
-  46,   /* field[46] = warnings */
-  43,   /* field[43] = words */
+  43,   /* field[43] = warnings */
   7,   /* field[7] = zone */
 };
-static const ProtobufCIntRange carillon__v1__schedule__number_ranges[4 + 1] =
+static const ProtobufCIntRange carillon__v1__schedule__number_ranges[7 + 1] =
 {
   { 1, 0 },
   { 16, 14 },
   { 40, 32 },
-  { 60, 49 },
-  { 0, 50 }
+  { 45, 36 },
+  { 52, 42 },
+  { 54, 43 },
+  { 60, 46 },
+  { 0, 47 }
 };
 const ProtobufCMessageDescriptor carillon__v1__schedule__descriptor =
 {
@@ -997,10 +961,10 @@ const ProtobufCMessageDescriptor carillon__v1__schedule__descriptor =
   "Carillon__V1__Schedule",
   "carillon.v1",
   sizeof(Carillon__V1__Schedule),
-  50,
+  47,
   carillon__v1__schedule__field_descriptors,
   carillon__v1__schedule__field_indices_by_name,
-  4,  carillon__v1__schedule__number_ranges,
+  7,  carillon__v1__schedule__number_ranges,
   (ProtobufCMessageInit) carillon__v1__schedule__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

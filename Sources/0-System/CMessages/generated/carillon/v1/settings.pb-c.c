@@ -43,7 +43,7 @@ void   carillon__v1__list_settings_history_response__init
   static const Carillon__V1__ListSettingsHistoryResponse init_value = CARILLON__V1__LIST_SETTINGS_HISTORY_RESPONSE__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor carillon__v1__settings__field_descriptors[46] =
+static const ProtobufCFieldDescriptor carillon__v1__settings__field_descriptors[32] =
 {
   {
     "version",
@@ -112,54 +112,6 @@ static const ProtobufCFieldDescriptor carillon__v1__settings__field_descriptors[
     PROTOBUF_C_TYPE_UINT64,
     0,   /* quantifier_offset */
     offsetof(Carillon__V1__Settings, event_bytes),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "batch_items",
-    7,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_UINT32,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Settings, batch_items),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "batch_bytes",
-    8,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_UINT64,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Settings, batch_bytes),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "labels",
-    9,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_UINT32,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Settings, labels),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "label_value_bytes",
-    10,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_UINT32,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Settings, label_value_bytes),
     NULL,
     NULL,
     0,             /* flags */
@@ -322,18 +274,6 @@ static const ProtobufCFieldDescriptor carillon__v1__settings__field_descriptors[
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "attempt_timeout",
-    24,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_MESSAGE,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Settings, attempt_timeout),
-    &google__protobuf__duration__descriptor,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
     "lateness",
     25,
     PROTOBUF_C_LABEL_NONE,
@@ -382,108 +322,12 @@ static const ProtobufCFieldDescriptor carillon__v1__settings__field_descriptors[
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "log_budget_bytes_per_second",
-    29,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_UINT64,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Settings, log_budget_bytes_per_second),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "log_budget_percent",
-    30,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_UINT32,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Settings, log_budget_percent),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "bundle_bytes",
-    31,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_UINT64,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Settings, bundle_bytes),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
     "jobs",
     32,
     PROTOBUF_C_LABEL_NONE,
     PROTOBUF_C_TYPE_UINT32,
     0,   /* quantifier_offset */
     offsetof(Carillon__V1__Settings, jobs),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "live_executions",
-    33,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_UINT64,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Settings, live_executions),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "listeners_per_event",
-    34,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_UINT32,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Settings, listeners_per_event),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "lost_limit",
-    35,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_UINT32,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Settings, lost_limit),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "history_age",
-    36,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_MESSAGE,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Settings, history_age),
-    &google__protobuf__duration__descriptor,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "history_count",
-    37,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_UINT64,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Settings, history_count),
     NULL,
     NULL,
     0,             /* flags */
@@ -520,18 +364,6 @@ static const ProtobufCFieldDescriptor carillon__v1__settings__field_descriptors[
     PROTOBUF_C_TYPE_BOOL,
     0,   /* quantifier_offset */
     offsetof(Carillon__V1__Settings, events_must_be_declared),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "follow_system_zones",
-    41,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BOOL,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Settings, follow_system_zones),
     NULL,
     NULL,
     0,             /* flags */
@@ -599,57 +431,48 @@ static const ProtobufCFieldDescriptor carillon__v1__settings__field_descriptors[
   },
 };
 static const unsigned carillon__v1__settings__field_indices_by_name[] = {
-  23,   /* field[23] = attempt_timeout */
-  37,   /* field[37] = audit_age */
+  24,   /* field[24] = audit_age */
   2,   /* field[2] = author */
-  7,   /* field[7] = batch_bytes */
-  6,   /* field[6] = batch_items */
-  30,   /* field[30] = bundle_bytes */
-  25,   /* field[25] = catch_up_window */
-  17,   /* field[17] = chain_budget */
-  16,   /* field[16] = chain_depth */
-  43,   /* field[43] = confine_roles */
-  20,   /* field[20] = consumers */
+  20,   /* field[20] = catch_up_window */
+  13,   /* field[13] = chain_budget */
+  12,   /* field[12] = chain_depth */
+  29,   /* field[29] = confine_roles */
+  16,   /* field[16] = consumers */
   5,   /* field[5] = event_bytes */
-  27,   /* field[27] = event_retention */
-  39,   /* field[39] = events_must_be_declared */
-  14,   /* field[14] = flow_depth */
-  15,   /* field[15] = flow_width */
-  40,   /* field[40] = follow_system_zones */
-  35,   /* field[35] = history_age */
-  36,   /* field[36] = history_count */
-  11,   /* field[11] = idempotency_age */
-  10,   /* field[10] = idempotency_keys */
-  31,   /* field[31] = jobs */
-  22,   /* field[22] = kill_grace */
-  9,   /* field[9] = label_value_bytes */
-  8,   /* field[8] = labels */
-  24,   /* field[24] = lateness */
-  33,   /* field[33] = listeners_per_event */
-  32,   /* field[32] = live_executions */
-  45,   /* field[45] = log_bucket */
-  28,   /* field[28] = log_budget_bytes_per_second */
-  29,   /* field[29] = log_budget_percent */
-  13,   /* field[13] = log_bytes_per_attempt */
-  34,   /* field[34] = lost_limit */
-  42,   /* field[42] = no_default_masking */
+  22,   /* field[22] = event_retention */
+  26,   /* field[26] = events_must_be_declared */
+  10,   /* field[10] = flow_depth */
+  11,   /* field[11] = flow_width */
+  7,   /* field[7] = idempotency_age */
+  6,   /* field[6] = idempotency_keys */
+  23,   /* field[23] = jobs */
+  18,   /* field[18] = kill_grace */
+  19,   /* field[19] = lateness */
+  31,   /* field[31] = log_bucket */
+  9,   /* field[9] = log_bytes_per_attempt */
+  28,   /* field[28] = no_default_masking */
   3,   /* field[3] = payload_bytes */
-  12,   /* field[12] = queue_depth */
-  38,   /* field[38] = redaction_rules */
+  8,   /* field[8] = queue_depth */
+  25,   /* field[25] = redaction_rules */
   4,   /* field[4] = result_bytes */
-  26,   /* field[26] = retention */
-  44,   /* field[44] = scheduled_dead_letters */
-  19,   /* field[19] = schedules */
-  21,   /* field[21] = session_ttl */
-  18,   /* field[18] = sessions */
+  21,   /* field[21] = retention */
+  30,   /* field[30] = scheduled_dead_letters */
+  15,   /* field[15] = schedules */
+  17,   /* field[17] = session_ttl */
+  14,   /* field[14] = sessions */
   1,   /* field[1] = update_time */
   0,   /* field[0] = version */
-  41,   /* field[41] = warnings */
+  27,   /* field[27] = warnings */
 };
-static const ProtobufCIntRange carillon__v1__settings__number_ranges[1 + 1] =
+static const ProtobufCIntRange carillon__v1__settings__number_ranges[6 + 1] =
 {
   { 1, 0 },
-  { 0, 46 }
+  { 11, 6 },
+  { 25, 19 },
+  { 32, 23 },
+  { 38, 24 },
+  { 42, 27 },
+  { 0, 32 }
 };
 const ProtobufCMessageDescriptor carillon__v1__settings__descriptor =
 {
@@ -659,10 +482,10 @@ const ProtobufCMessageDescriptor carillon__v1__settings__descriptor =
   "Carillon__V1__Settings",
   "carillon.v1",
   sizeof(Carillon__V1__Settings),
-  46,
+  32,
   carillon__v1__settings__field_descriptors,
   carillon__v1__settings__field_indices_by_name,
-  1,  carillon__v1__settings__number_ranges,
+  6,  carillon__v1__settings__number_ranges,
   (ProtobufCMessageInit) carillon__v1__settings__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

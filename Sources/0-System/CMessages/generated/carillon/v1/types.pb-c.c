@@ -283,7 +283,7 @@ const ProtobufCMessageDescriptor carillon__v1__count__descriptor =
   (ProtobufCMessageInit) carillon__v1__count__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[64] =
+static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[65] =
 {
   { "CODE_UNSPECIFIED", "CARILLON__V1__WARNING__CODE__CODE_UNSPECIFIED", 0 },
   { "FIELD_WITHOUT_EFFECT", "CARILLON__V1__WARNING__CODE__FIELD_WITHOUT_EFFECT", 1 },
@@ -349,15 +349,17 @@ static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_numb
   { "SCHEDULE_VALUES_DIFFER", "CARILLON__V1__WARNING__CODE__SCHEDULE_VALUES_DIFFER", 116 },
   { "OTHER_SUCCESS", "CARILLON__V1__WARNING__CODE__OTHER_SUCCESS", 117 },
   { "OUTCOME_UNKNOWN", "CARILLON__V1__WARNING__CODE__OUTCOME_UNKNOWN", 118 },
+  { "CHANGED_BY_UPGRADE", "CARILLON__V1__WARNING__CODE__CHANGED_BY_UPGRADE", 119 },
 };
 static const ProtobufCIntRange carillon__v1__warning__code__value_ranges[] = {
-{0, 0},{37, 20},{90, 46},{100, 48},{110, 55},{0, 64}
+{0, 0},{37, 20},{90, 46},{100, 48},{110, 55},{0, 65}
 };
-static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[64] =
+static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[65] =
 {
   { "ADMIN_TOKEN_EXPIRING", 34 },
   { "CERTIFICATE_FILES", 30 },
   { "CERTIFICATE_VALIDITY", 29 },
+  { "CHANGED_BY_UPGRADE", 64 },
   { "CLOCK_JUMPED", 20 },
   { "CLUSTER_HELD", 26 },
   { "CLUSTER_TIME_AHEAD", 21 },
@@ -427,9 +429,9 @@ const ProtobufCEnumDescriptor carillon__v1__warning__code__descriptor =
   "Code",
   "Carillon__V1__Warning__Code",
   "carillon.v1",
-  64,
+  65,
   carillon__v1__warning__code__enum_values_by_number,
-  64,
+  65,
   carillon__v1__warning__code__enum_values_by_name,
   5,
   carillon__v1__warning__code__value_ranges,
@@ -2700,7 +2702,7 @@ const ProtobufCMessageDescriptor carillon__v1__exclusion_window__descriptor =
   (ProtobufCMessageInit) carillon__v1__exclusion_window__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__trace_context__field_descriptors[2] =
+static const ProtobufCFieldDescriptor carillon__v1__trace_context__field_descriptors[1] =
 {
   {
     "traceparent",
@@ -2714,27 +2716,14 @@ static const ProtobufCFieldDescriptor carillon__v1__trace_context__field_descrip
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
-  {
-    "tracestate",
-    2,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BYTES,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__TraceContext, tracestate),
-    NULL,
-    &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
 };
 static const unsigned carillon__v1__trace_context__field_indices_by_name[] = {
   0,   /* field[0] = traceparent */
-  1,   /* field[1] = tracestate */
 };
 static const ProtobufCIntRange carillon__v1__trace_context__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 1 }
 };
 const ProtobufCMessageDescriptor carillon__v1__trace_context__descriptor =
 {
@@ -2744,7 +2733,7 @@ const ProtobufCMessageDescriptor carillon__v1__trace_context__descriptor =
   "Carillon__V1__TraceContext",
   "carillon.v1",
   sizeof(Carillon__V1__TraceContext),
-  2,
+  1,
   carillon__v1__trace_context__field_descriptors,
   carillon__v1__trace_context__field_indices_by_name,
   1,  carillon__v1__trace_context__number_ranges,

@@ -229,12 +229,6 @@ void   carillon__v1__work_response__drain__init
   static const Carillon__V1__WorkResponse__Drain init_value = CARILLON__V1__WORK_RESPONSE__DRAIN__INIT;
   *message = init_value;
 }
-void   carillon__v1__work_response__redirect__init
-                     (Carillon__V1__WorkResponse__Redirect         *message)
-{
-  static const Carillon__V1__WorkResponse__Redirect init_value = CARILLON__V1__WORK_RESPONSE__REDIRECT__INIT;
-  *message = init_value;
-}
 void   carillon__v1__work_response__init
                      (Carillon__V1__WorkResponse         *message)
 {
@@ -1670,7 +1664,7 @@ const ProtobufCMessageDescriptor carillon__v1__check_workspaces_response__descri
   (ProtobufCMessageInit) carillon__v1__check_workspaces_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__welcome__field_descriptors[12] =
+static const ProtobufCFieldDescriptor carillon__v1__welcome__field_descriptors[10] =
 {
   {
     "session",
@@ -1745,18 +1739,6 @@ static const ProtobufCFieldDescriptor carillon__v1__welcome__field_descriptors[1
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "last_answered",
-    7,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_UINT64,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Welcome, last_answered),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
     "kill_grace",
     8,
     PROTOBUF_C_LABEL_NONE,
@@ -1775,18 +1757,6 @@ static const ProtobufCFieldDescriptor carillon__v1__welcome__field_descriptors[1
     PROTOBUF_C_TYPE_BOOL,
     0,   /* quantifier_offset */
     offsetof(Carillon__V1__Welcome, draining),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "log_budget_bytes",
-    10,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_UINT64,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Welcome, log_budget_bytes),
     NULL,
     NULL,
     0,             /* flags */
@@ -1818,23 +1788,23 @@ static const ProtobufCFieldDescriptor carillon__v1__welcome__field_descriptors[1
   },
 };
 static const unsigned carillon__v1__welcome__field_indices_by_name[] = {
-  10,   /* field[10] = capabilities */
-  8,   /* field[8] = draining */
+  8,   /* field[8] = capabilities */
+  7,   /* field[7] = draining */
   5,   /* field[5] = epoch */
-  7,   /* field[7] = kill_grace */
-  6,   /* field[6] = last_answered */
+  6,   /* field[6] = kill_grace */
   3,   /* field[3] = leader */
-  9,   /* field[9] = log_budget_bytes */
   2,   /* field[2] = node */
   0,   /* field[0] = session */
   4,   /* field[4] = still_held */
   1,   /* field[1] = ttl */
-  11,   /* field[11] = warnings */
+  9,   /* field[9] = warnings */
 };
-static const ProtobufCIntRange carillon__v1__welcome__number_ranges[1 + 1] =
+static const ProtobufCIntRange carillon__v1__welcome__number_ranges[3 + 1] =
 {
   { 1, 0 },
-  { 0, 12 }
+  { 8, 6 },
+  { 11, 8 },
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor carillon__v1__welcome__descriptor =
 {
@@ -1844,10 +1814,10 @@ const ProtobufCMessageDescriptor carillon__v1__welcome__descriptor =
   "Carillon__V1__Welcome",
   "carillon.v1",
   sizeof(Carillon__V1__Welcome),
-  12,
+  10,
   carillon__v1__welcome__field_descriptors,
   carillon__v1__welcome__field_indices_by_name,
-  1,  carillon__v1__welcome__number_ranges,
+  3,  carillon__v1__welcome__number_ranges,
   (ProtobufCMessageInit) carillon__v1__welcome__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1902,7 +1872,7 @@ const ProtobufCMessageDescriptor carillon__v1__lease__labels_entry__descriptor =
   (ProtobufCMessageInit) carillon__v1__lease__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[50] =
+static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[49] =
 {
   {
     "execution",
@@ -2253,18 +2223,6 @@ static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[50]
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "event_name",
-    30,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BYTES,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Lease, event_name),
-    NULL,
-    &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
     "parent",
     31,
     PROTOBUF_C_LABEL_NONE,
@@ -2507,64 +2465,64 @@ static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[50]
 };
 static const unsigned carillon__v1__lease__field_indices_by_name[] = {
   7,   /* field[7] = attempt */
-  49,   /* field[49] = await_work */
+  48,   /* field[48] = await_work */
   10,   /* field[10] = bundle */
-  31,   /* field[31] = children */
-  38,   /* field[38] = children_page_token */
+  30,   /* field[30] = children */
+  37,   /* field[37] = children_page_token */
   15,   /* field[15] = config */
   6,   /* field[6] = content_type */
-  34,   /* field[34] = correlation */
+  33,   /* field[33] = correlation */
   13,   /* field[13] = deadline_time */
   14,   /* field[14] = due */
   28,   /* field[28] = event */
-  29,   /* field[29] = event_name */
   0,   /* field[0] = execution */
   2,   /* field[2] = grant */
   4,   /* field[4] = handler */
-  32,   /* field[32] = handler_path */
-  40,   /* field[40] = host */
-  41,   /* field[41] = item */
+  31,   /* field[31] = handler_path */
+  39,   /* field[39] = host */
+  40,   /* field[40] = item */
   3,   /* field[3] = job */
   12,   /* field[12] = job_version */
   23,   /* field[23] = kill_grace */
   20,   /* field[20] = labels */
   22,   /* field[22] = last_error */
   21,   /* field[21] = last_outcome */
-  36,   /* field[36] = launch */
+  35,   /* field[35] = launch */
   27,   /* field[27] = logs */
-  37,   /* field[37] = masking */
+  36,   /* field[36] = masking */
   8,   /* field[8] = max_attempts */
-  48,   /* field[48] = max_overrun */
-  45,   /* field[45] = max_result_bytes */
+  47,   /* field[47] = max_overrun */
+  44,   /* field[44] = max_result_bytes */
   11,   /* field[11] = module */
   25,   /* field[25] = origin */
-  30,   /* field[30] = parent */
+  29,   /* field[29] = parent */
   5,   /* field[5] = payload */
   24,   /* field[24] = progress_timeout */
   19,   /* field[19] = queue */
   26,   /* field[26] = requeued_from */
   17,   /* field[17] = resources */
-  42,   /* field[42] = run */
-  43,   /* field[43] = run_outcome */
-  33,   /* field[33] = schedule */
+  41,   /* field[41] = run */
+  42,   /* field[42] = run_outcome */
+  32,   /* field[32] = schedule */
   16,   /* field[16] = secrets */
-  46,   /* field[46] = started_by */
-  47,   /* field[47] = started_by_name */
-  39,   /* field[39] = step */
+  45,   /* field[45] = started_by */
+  46,   /* field[46] = started_by_name */
+  38,   /* field[38] = step */
   9,   /* field[9] = timeout */
   1,   /* field[1] = token */
   18,   /* field[18] = trace */
-  44,   /* field[44] = uncounted_attempts */
-  35,   /* field[35] = without_contact */
+  43,   /* field[43] = uncounted_attempts */
+  34,   /* field[34] = without_contact */
 };
-static const ProtobufCIntRange carillon__v1__lease__number_ranges[5 + 1] =
+static const ProtobufCIntRange carillon__v1__lease__number_ranges[6 + 1] =
 {
   { 1, 0 },
-  { 45, 38 },
-  { 60, 42 },
-  { 70, 43 },
-  { 90, 44 },
-  { 0, 50 }
+  { 31, 29 },
+  { 45, 37 },
+  { 60, 41 },
+  { 70, 42 },
+  { 90, 43 },
+  { 0, 49 }
 };
 const ProtobufCMessageDescriptor carillon__v1__lease__descriptor =
 {
@@ -2574,10 +2532,10 @@ const ProtobufCMessageDescriptor carillon__v1__lease__descriptor =
   "Carillon__V1__Lease",
   "carillon.v1",
   sizeof(Carillon__V1__Lease),
-  50,
+  49,
   carillon__v1__lease__field_descriptors,
   carillon__v1__lease__field_indices_by_name,
-  5,  carillon__v1__lease__number_ranges,
+  6,  carillon__v1__lease__number_ranges,
   (ProtobufCMessageInit) carillon__v1__lease__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3533,20 +3491,18 @@ const ProtobufCMessageDescriptor carillon__v1__attempt_report__descriptor =
   (ProtobufCMessageInit) carillon__v1__attempt_report__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__log_chunk__compression__enum_values_by_number[3] =
+static const ProtobufCEnumValue carillon__v1__log_chunk__compression__enum_values_by_number[2] =
 {
   { "COMPRESSION_UNSPECIFIED", "CARILLON__V1__LOG_CHUNK__COMPRESSION__COMPRESSION_UNSPECIFIED", 0 },
   { "NONE", "CARILLON__V1__LOG_CHUNK__COMPRESSION__NONE", 1 },
-  { "ZLIB", "CARILLON__V1__LOG_CHUNK__COMPRESSION__ZLIB", 2 },
 };
 static const ProtobufCIntRange carillon__v1__log_chunk__compression__value_ranges[] = {
-{0, 0},{0, 3}
+{0, 0},{0, 2}
 };
-static const ProtobufCEnumValueIndex carillon__v1__log_chunk__compression__enum_values_by_name[3] =
+static const ProtobufCEnumValueIndex carillon__v1__log_chunk__compression__enum_values_by_name[2] =
 {
   { "COMPRESSION_UNSPECIFIED", 0 },
   { "NONE", 1 },
-  { "ZLIB", 2 },
 };
 const ProtobufCEnumDescriptor carillon__v1__log_chunk__compression__descriptor =
 {
@@ -3555,9 +3511,9 @@ const ProtobufCEnumDescriptor carillon__v1__log_chunk__compression__descriptor =
   "Compression",
   "Carillon__V1__LogChunk__Compression",
   "carillon.v1",
-  3,
+  2,
   carillon__v1__log_chunk__compression__enum_values_by_number,
-  3,
+  2,
   carillon__v1__log_chunk__compression__enum_values_by_name,
   1,
   carillon__v1__log_chunk__compression__value_ranges,
@@ -4578,71 +4534,7 @@ const ProtobufCMessageDescriptor carillon__v1__work_response__drain__descriptor 
   (ProtobufCMessageInit) carillon__v1__work_response__drain__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__work_response__redirect__field_descriptors[3] =
-{
-  {
-    "address",
-    1,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BYTES,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__WorkResponse__Redirect, address),
-    NULL,
-    &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "node",
-    2,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BYTES,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__WorkResponse__Redirect, node),
-    NULL,
-    &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "reason",
-    3,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BYTES,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__WorkResponse__Redirect, reason),
-    NULL,
-    &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-};
-static const unsigned carillon__v1__work_response__redirect__field_indices_by_name[] = {
-  0,   /* field[0] = address */
-  1,   /* field[1] = node */
-  2,   /* field[2] = reason */
-};
-static const ProtobufCIntRange carillon__v1__work_response__redirect__number_ranges[1 + 1] =
-{
-  { 1, 0 },
-  { 0, 3 }
-};
-const ProtobufCMessageDescriptor carillon__v1__work_response__redirect__descriptor =
-{
-  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
-  "carillon.v1.WorkResponse.Redirect",
-  "Redirect",
-  "Carillon__V1__WorkResponse__Redirect",
-  "carillon.v1",
-  sizeof(Carillon__V1__WorkResponse__Redirect),
-  3,
-  carillon__v1__work_response__redirect__field_descriptors,
-  carillon__v1__work_response__redirect__field_indices_by_name,
-  1,  carillon__v1__work_response__redirect__number_ranges,
-  (ProtobufCMessageInit) carillon__v1__work_response__redirect__init,
-  NULL,NULL,NULL    /* reserved[123] */
-};
-static const ProtobufCFieldDescriptor carillon__v1__work_response__field_descriptors[7] =
+static const ProtobufCFieldDescriptor carillon__v1__work_response__field_descriptors[6] =
 {
   {
     "lease",
@@ -4716,32 +4608,19 @@ static const ProtobufCFieldDescriptor carillon__v1__work_response__field_descrip
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
-  {
-    "redirect",
-    7,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_MESSAGE,
-    offsetof(Carillon__V1__WorkResponse, message_case),
-    offsetof(Carillon__V1__WorkResponse, redirect),
-    &carillon__v1__work_response__redirect__descriptor,
-    NULL,
-    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
 };
 static const unsigned carillon__v1__work_response__field_indices_by_name[] = {
   2,   /* field[2] = beat */
   3,   /* field[3] = cancel */
   5,   /* field[5] = drain */
   0,   /* field[0] = lease */
-  6,   /* field[6] = redirect */
   1,   /* field[1] = results */
   4,   /* field[4] = welcome */
 };
 static const ProtobufCIntRange carillon__v1__work_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor carillon__v1__work_response__descriptor =
 {
@@ -4751,7 +4630,7 @@ const ProtobufCMessageDescriptor carillon__v1__work_response__descriptor =
   "Carillon__V1__WorkResponse",
   "carillon.v1",
   sizeof(Carillon__V1__WorkResponse),
-  7,
+  6,
   carillon__v1__work_response__field_descriptors,
   carillon__v1__work_response__field_indices_by_name,
   1,  carillon__v1__work_response__number_ranges,
@@ -5926,25 +5805,21 @@ const ProtobufCMessageDescriptor carillon__v1__worker__labels_entry__descriptor 
   (ProtobufCMessageInit) carillon__v1__worker__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__worker__state__enum_values_by_number[6] =
+static const ProtobufCEnumValue carillon__v1__worker__state__enum_values_by_number[4] =
 {
   { "STATE_UNSPECIFIED", "CARILLON__V1__WORKER__STATE__STATE_UNSPECIFIED", 0 },
   { "ACTIVE", "CARILLON__V1__WORKER__STATE__ACTIVE", 1 },
   { "DRAINING", "CARILLON__V1__WORKER__STATE__DRAINING", 2 },
   { "DRAINED", "CARILLON__V1__WORKER__STATE__DRAINED", 3 },
-  { "SET_ASIDE", "CARILLON__V1__WORKER__STATE__SET_ASIDE", 4 },
-  { "LOST", "CARILLON__V1__WORKER__STATE__LOST", 5 },
 };
 static const ProtobufCIntRange carillon__v1__worker__state__value_ranges[] = {
-{0, 0},{0, 6}
+{0, 0},{0, 4}
 };
-static const ProtobufCEnumValueIndex carillon__v1__worker__state__enum_values_by_name[6] =
+static const ProtobufCEnumValueIndex carillon__v1__worker__state__enum_values_by_name[4] =
 {
   { "ACTIVE", 1 },
   { "DRAINED", 3 },
   { "DRAINING", 2 },
-  { "LOST", 5 },
-  { "SET_ASIDE", 4 },
   { "STATE_UNSPECIFIED", 0 },
 };
 const ProtobufCEnumDescriptor carillon__v1__worker__state__descriptor =
@@ -5954,15 +5829,15 @@ const ProtobufCEnumDescriptor carillon__v1__worker__state__descriptor =
   "State",
   "Carillon__V1__Worker__State",
   "carillon.v1",
-  6,
+  4,
   carillon__v1__worker__state__enum_values_by_number,
-  6,
+  4,
   carillon__v1__worker__state__enum_values_by_name,
   1,
   carillon__v1__worker__state__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__worker__field_descriptors[25] =
+static const ProtobufCFieldDescriptor carillon__v1__worker__field_descriptors[21] =
 {
   {
     "name",
@@ -6085,18 +5960,6 @@ static const ProtobufCFieldDescriptor carillon__v1__worker__field_descriptors[25
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "node",
-    11,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BYTES,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Worker, node),
-    NULL,
-    &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
     "seen_time",
     12,
     PROTOBUF_C_LABEL_NONE,
@@ -6133,36 +5996,12 @@ static const ProtobufCFieldDescriptor carillon__v1__worker__field_descriptors[25
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "completed",
-    15,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_UINT64,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Worker, completed),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
     "create_time",
     16,
     PROTOBUF_C_LABEL_NONE,
     PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
     offsetof(Carillon__V1__Worker, create_time),
-    &google__protobuf__timestamp__descriptor,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "update_time",
-    17,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_MESSAGE,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Worker, update_time),
     &google__protobuf__timestamp__descriptor,
     NULL,
     0,             /* flags */
@@ -6189,18 +6028,6 @@ static const ProtobufCFieldDescriptor carillon__v1__worker__field_descriptors[25
     offsetof(Carillon__V1__Worker, creator),
     NULL,
     &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "failed",
-    20,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_UINT64,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__V1__Worker, failed),
-    NULL,
-    NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
@@ -6267,35 +6094,35 @@ static const ProtobufCFieldDescriptor carillon__v1__worker__field_descriptors[25
 };
 static const unsigned carillon__v1__worker__field_indices_by_name[] = {
   8,   /* field[8] = busy */
-  23,   /* field[23] = capabilities */
+  19,   /* field[19] = capabilities */
   7,   /* field[7] = capacity */
-  14,   /* field[14] = completed */
-  15,   /* field[15] = create_time */
-  18,   /* field[18] = creator */
-  13,   /* field[13] = drain */
-  19,   /* field[19] = failed */
+  13,   /* field[13] = create_time */
+  15,   /* field[15] = creator */
+  12,   /* field[12] = drain */
   6,   /* field[6] = handlers */
-  20,   /* field[20] = host */
+  16,   /* field[16] = host */
   1,   /* field[1] = id */
-  12,   /* field[12] = isolation */
-  17,   /* field[17] = labels */
+  11,   /* field[11] = isolation */
+  14,   /* field[14] = labels */
   9,   /* field[9] = leases */
   0,   /* field[0] = name */
-  10,   /* field[10] = node */
-  24,   /* field[24] = problem */
-  21,   /* field[21] = process */
+  20,   /* field[20] = problem */
+  17,   /* field[17] = process */
   5,   /* field[5] = queues */
-  11,   /* field[11] = seen_time */
+  10,   /* field[10] = seen_time */
   4,   /* field[4] = software_version */
   3,   /* field[3] = state */
-  22,   /* field[22] = ttl */
-  16,   /* field[16] = update_time */
+  18,   /* field[18] = ttl */
   2,   /* field[2] = version */
 };
-static const ProtobufCIntRange carillon__v1__worker__number_ranges[1 + 1] =
+static const ProtobufCIntRange carillon__v1__worker__number_ranges[5 + 1] =
 {
   { 1, 0 },
-  { 0, 25 }
+  { 12, 10 },
+  { 16, 13 },
+  { 18, 14 },
+  { 21, 16 },
+  { 0, 21 }
 };
 const ProtobufCMessageDescriptor carillon__v1__worker__descriptor =
 {
@@ -6305,10 +6132,10 @@ const ProtobufCMessageDescriptor carillon__v1__worker__descriptor =
   "Carillon__V1__Worker",
   "carillon.v1",
   sizeof(Carillon__V1__Worker),
-  25,
+  21,
   carillon__v1__worker__field_descriptors,
   carillon__v1__worker__field_indices_by_name,
-  1,  carillon__v1__worker__number_ranges,
+  5,  carillon__v1__worker__number_ranges,
   (ProtobufCMessageInit) carillon__v1__worker__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -22,7 +22,6 @@ PROTOBUF_C__BEGIN_DECLS
 #include "google/protobuf/timestamp.pb-c.h"
 
 typedef struct Carillon__V1__Token Carillon__V1__Token;
-typedef struct Carillon__V1__Token__LabelsEntry Carillon__V1__Token__LabelsEntry;
 typedef struct Carillon__V1__CreateTokenRequest Carillon__V1__CreateTokenRequest;
 typedef struct Carillon__V1__CreateTokenResponse Carillon__V1__CreateTokenResponse;
 typedef struct Carillon__V1__ListTokensRequest Carillon__V1__ListTokensRequest;
@@ -31,7 +30,6 @@ typedef struct Carillon__V1__RotateTokenRequest Carillon__V1__RotateTokenRequest
 typedef struct Carillon__V1__RevokeTokenRequest Carillon__V1__RevokeTokenRequest;
 typedef struct Carillon__V1__Binding Carillon__V1__Binding;
 typedef struct Carillon__V1__Binding__Quota Carillon__V1__Binding__Quota;
-typedef struct Carillon__V1__Binding__LabelsEntry Carillon__V1__Binding__LabelsEntry;
 typedef struct Carillon__V1__CreateBindingRequest Carillon__V1__CreateBindingRequest;
 typedef struct Carillon__V1__ListBindingsRequest Carillon__V1__ListBindingsRequest;
 typedef struct Carillon__V1__ListBindingsResponse Carillon__V1__ListBindingsResponse;
@@ -89,28 +87,12 @@ typedef struct Carillon__V1__RecordSyncRequest Carillon__V1__RecordSyncRequest;
 
 /* --- messages --- */
 
-struct  Carillon__V1__Token__LabelsEntry
-{
-  ProtobufCMessage base;
-  ProtobufCBinaryData key;
-  ProtobufCBinaryData value;
-};
-#define CARILLON__V1__TOKEN__LABELS_ENTRY__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__token__labels_entry__descriptor) \
-    , {0,NULL}, {0,NULL} }
-
-
 struct  Carillon__V1__Token
 {
   ProtobufCMessage base;
-  ProtobufCBinaryData name;
   ProtobufCBinaryData id;
-  uint64_t version;
   ProtobufCBinaryData principal;
-  Carillon__V1__Access__Role role;
   Google__Protobuf__Timestamp *expire_time;
-  Google__Protobuf__Timestamp *use_time;
-  protobuf_c_boolean revoked;
   ProtobufCBinaryData subject;
   Google__Protobuf__Timestamp *previous_expire_time;
   ProtobufCBinaryData parent;
@@ -119,14 +101,11 @@ struct  Carillon__V1__Token
   Google__Protobuf__Timestamp *renew_time;
   ProtobufCBinaryData display_name;
   Google__Protobuf__Timestamp *create_time;
-  Google__Protobuf__Timestamp *update_time;
-  size_t n_labels;
-  Carillon__V1__Token__LabelsEntry **labels;
   ProtobufCBinaryData creator;
 };
 #define CARILLON__V1__TOKEN__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__token__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, NULL, NULL, 0, {0,NULL}, NULL, {0,NULL}, 0, 0, NULL, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL} }
+    , {0,NULL}, {0,NULL}, NULL, {0,NULL}, NULL, {0,NULL}, 0, 0, NULL, {0,NULL}, NULL, {0,NULL} }
 
 
 struct  Carillon__V1__CreateTokenRequest
@@ -134,13 +113,12 @@ struct  Carillon__V1__CreateTokenRequest
   ProtobufCMessage base;
   Carillon__V1__Token *token;
   Google__Protobuf__Duration *lifetime;
-  protobuf_c_boolean validate_only;
   ProtobufCBinaryData secret_hash;
   Carillon__V1__Binding *binding;
 };
 #define CARILLON__V1__CREATE_TOKEN_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__create_token_request__descriptor) \
-    , NULL, NULL, 0, {0,NULL}, NULL }
+    , NULL, NULL, {0,NULL}, NULL }
 
 
 struct  Carillon__V1__CreateTokenResponse
@@ -216,17 +194,6 @@ struct  Carillon__V1__Binding__Quota
     , 0, 0, 0 }
 
 
-struct  Carillon__V1__Binding__LabelsEntry
-{
-  ProtobufCMessage base;
-  ProtobufCBinaryData key;
-  ProtobufCBinaryData value;
-};
-#define CARILLON__V1__BINDING__LABELS_ENTRY__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__binding__labels_entry__descriptor) \
-    , {0,NULL}, {0,NULL} }
-
-
 struct  Carillon__V1__Binding
 {
   ProtobufCMessage base;
@@ -246,24 +213,21 @@ struct  Carillon__V1__Binding
   ProtobufCBinaryData team;
   Google__Protobuf__Timestamp *create_time;
   Google__Protobuf__Timestamp *update_time;
-  size_t n_labels;
-  Carillon__V1__Binding__LabelsEntry **labels;
   ProtobufCBinaryData creator;
 };
 #define CARILLON__V1__BINDING__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__binding__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, 0,NULL, 0,NULL, 0,NULL, NULL, {0,NULL}, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL} }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, 0,NULL, 0,NULL, 0,NULL, NULL, {0,NULL}, {0,NULL}, NULL, NULL, {0,NULL} }
 
 
 struct  Carillon__V1__CreateBindingRequest
 {
   ProtobufCMessage base;
   Carillon__V1__Binding *binding;
-  protobuf_c_boolean validate_only;
 };
 #define CARILLON__V1__CREATE_BINDING_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__create_binding_request__descriptor) \
-    , NULL, 0 }
+    , NULL }
 
 
 struct  Carillon__V1__ListBindingsRequest
@@ -937,9 +901,6 @@ struct  Carillon__V1__RecordSyncRequest
     , {0,NULL}, NULL }
 
 
-/* Carillon__V1__Token__LabelsEntry methods */
-void   carillon__v1__token__labels_entry__init
-                     (Carillon__V1__Token__LabelsEntry         *message);
 /* Carillon__V1__Token methods */
 void   carillon__v1__token__init
                      (Carillon__V1__Token         *message);
@@ -964,9 +925,6 @@ void   carillon__v1__revoke_token_request__init
 /* Carillon__V1__Binding__Quota methods */
 void   carillon__v1__binding__quota__init
                      (Carillon__V1__Binding__Quota         *message);
-/* Carillon__V1__Binding__LabelsEntry methods */
-void   carillon__v1__binding__labels_entry__init
-                     (Carillon__V1__Binding__LabelsEntry         *message);
 /* Carillon__V1__Binding methods */
 void   carillon__v1__binding__init
                      (Carillon__V1__Binding         *message);
@@ -1122,9 +1080,6 @@ void   carillon__v1__record_sync_request__init
                      (Carillon__V1__RecordSyncRequest         *message);
 /* --- per-message closures --- */
 
-typedef void (*Carillon__V1__Token__LabelsEntry_Closure)
-                 (const Carillon__V1__Token__LabelsEntry *message,
-                  void *closure_data);
 typedef void (*Carillon__V1__Token_Closure)
                  (const Carillon__V1__Token *message,
                   void *closure_data);
@@ -1148,9 +1103,6 @@ typedef void (*Carillon__V1__RevokeTokenRequest_Closure)
                   void *closure_data);
 typedef void (*Carillon__V1__Binding__Quota_Closure)
                  (const Carillon__V1__Binding__Quota *message,
-                  void *closure_data);
-typedef void (*Carillon__V1__Binding__LabelsEntry_Closure)
-                 (const Carillon__V1__Binding__LabelsEntry *message,
                   void *closure_data);
 typedef void (*Carillon__V1__Binding_Closure)
                  (const Carillon__V1__Binding *message,
@@ -1312,7 +1264,6 @@ typedef void (*Carillon__V1__RecordSyncRequest_Closure)
 /* --- descriptors --- */
 
 extern const ProtobufCMessageDescriptor carillon__v1__token__descriptor;
-extern const ProtobufCMessageDescriptor carillon__v1__token__labels_entry__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__create_token_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__create_token_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_tokens_request__descriptor;
@@ -1321,7 +1272,6 @@ extern const ProtobufCMessageDescriptor carillon__v1__rotate_token_request__desc
 extern const ProtobufCMessageDescriptor carillon__v1__revoke_token_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__binding__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__binding__quota__descriptor;
-extern const ProtobufCMessageDescriptor carillon__v1__binding__labels_entry__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__create_binding_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_bindings_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_bindings_response__descriptor;

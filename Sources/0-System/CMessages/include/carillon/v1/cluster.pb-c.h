@@ -61,7 +61,6 @@ typedef enum _Carillon__V1__ClusterMember__Role {
   CARILLON__V1__CLUSTER_MEMBER__ROLE__FOLLOWER = 2,
   CARILLON__V1__CLUSTER_MEMBER__ROLE__CANDIDATE = 3,
   CARILLON__V1__CLUSTER_MEMBER__ROLE__LEARNER = 4,
-  CARILLON__V1__CLUSTER_MEMBER__ROLE__OUTSIDE = 5,
   CARILLON__V1__CLUSTER_MEMBER__ROLE__LEAVING = 6,
   CARILLON__V1__CLUSTER_MEMBER__ROLE__ANNOUNCED = 7
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__CLUSTER_MEMBER__ROLE)
@@ -137,7 +136,6 @@ struct  Carillon__V1__ClusterMember
   Carillon__V1__ClusterMember__Role role;
   protobuf_c_boolean voter;
   ProtobufCBinaryData address;
-  ProtobufCBinaryData client_address;
   protobuf_c_boolean up;
   Google__Protobuf__Timestamp *seen_time;
   uint64_t applied;
@@ -154,13 +152,7 @@ struct  Carillon__V1__ClusterMember
   uint32_t snapshot_percent;
   protobuf_c_boolean promotes;
   uint64_t replaces;
-  uint64_t snapshot_index;
-  Google__Protobuf__Duration *clock_offset;
   Google__Protobuf__Duration *round_trip;
-  Google__Protobuf__Duration *sync_p99;
-  uint64_t memory_bytes;
-  uint32_t connections;
-  uint64_t first_index;
   uint64_t term;
   protobuf_c_boolean draining;
   uint64_t match;
@@ -181,7 +173,7 @@ struct  Carillon__V1__ClusterMember
 };
 #define CARILLON__V1__CLUSTER_MEMBER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__cluster_member__descriptor) \
-    , {0,NULL}, 0, CARILLON__V1__CLUSTER_MEMBER__ROLE__ROLE_UNSPECIFIED, 0, {0,NULL}, {0,NULL}, 0, NULL, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, 0, NULL, 0, 0, 0, 0, 0, NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, NULL, 0, CARILLON__V1__CLUSTER_MEMBER__DISK_LEVEL__DISK_LEVEL_UNSPECIFIED, 0,NULL, NULL, CARILLON__V1__CLUSTER_MEMBER__TRANSPORT__TRANSPORT_UNSPECIFIED, {0,NULL}, 0,NULL, CARILLON__V1__CLUSTER_MEMBER__IMPAIRMENT__IMPAIRMENT_UNSPECIFIED, NULL, NULL }
+    , {0,NULL}, 0, CARILLON__V1__CLUSTER_MEMBER__ROLE__ROLE_UNSPECIFIED, 0, {0,NULL}, 0, NULL, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, 0, NULL, 0, 0, 0, 0, NULL, 0, 0, 0, 0, NULL, 0, CARILLON__V1__CLUSTER_MEMBER__DISK_LEVEL__DISK_LEVEL_UNSPECIFIED, 0,NULL, NULL, CARILLON__V1__CLUSTER_MEMBER__TRANSPORT__TRANSPORT_UNSPECIFIED, {0,NULL}, 0,NULL, CARILLON__V1__CLUSTER_MEMBER__IMPAIRMENT__IMPAIRMENT_UNSPECIFIED, NULL, NULL }
 
 
 struct  Carillon__V1__CertificateTerm
@@ -228,7 +220,6 @@ struct  Carillon__V1__ClusterStatus
 {
   ProtobufCMessage base;
   ProtobufCBinaryData cluster;
-  ProtobufCBinaryData cluster_name;
   ProtobufCBinaryData leader;
   uint64_t term;
   Google__Protobuf__Timestamp *leader_since_time;
@@ -271,7 +262,7 @@ struct  Carillon__V1__ClusterStatus
 };
 #define CARILLON__V1__CLUSTER_STATUS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__cluster_status__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, 0, NULL, 0,NULL, 0, 0, 0, 0,NULL, 0, NULL, 0,NULL, 0, {0,NULL}, 0, {0,NULL}, NULL, 0, 0,NULL, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0,NULL, 0,NULL, NULL, NULL }
+    , {0,NULL}, {0,NULL}, 0, NULL, 0,NULL, 0, 0, 0, 0,NULL, 0, NULL, 0,NULL, 0, {0,NULL}, 0, {0,NULL}, NULL, 0, 0,NULL, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0,NULL, 0,NULL, NULL, NULL }
 
 
 struct  Carillon__V1__ListMembersRequest
@@ -577,13 +568,12 @@ struct  Carillon__V1__ZoneData
   ProtobufCBinaryData hash;
   ProtobufCBinaryData release;
   uint32_t zones;
-  Google__Protobuf__Timestamp *apply_time;
   size_t n_names;
   ProtobufCBinaryData *names;
 };
 #define CARILLON__V1__ZONE_DATA__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__zone_data__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, NULL, 0,NULL }
+    , {0,NULL}, {0,NULL}, 0, 0,NULL }
 
 
 /* Carillon__V1__ClusterMember methods */

@@ -89,15 +89,13 @@ struct  Carillon__V1__Event
   size_t n_executions;
   ProtobufCBinaryData *executions;
   Carillon__V1__TraceContext *trace;
-  size_t n_stopped_listeners;
-  ProtobufCBinaryData *stopped_listeners;
   size_t n_redacted;
   ProtobufCBinaryData *redacted;
   Google__Protobuf__Timestamp *not_before_time;
 };
 #define CARILLON__V1__EVENT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__event__descriptor) \
-    , {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0, 0, {0,NULL}, 0,NULL, 0,NULL, NULL, 0,NULL, 0,NULL, NULL }
+    , {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0, 0, {0,NULL}, 0,NULL, 0,NULL, NULL, 0,NULL, NULL }
 
 
 struct  Carillon__V1__PublishEventsRequest

@@ -112,7 +112,6 @@ typedef enum _Carillon__V1__Execution__Origin {
   CARILLON__V1__EXECUTION__ORIGIN__PARENT = 5,
   CARILLON__V1__EXECUTION__ORIGIN__REQUEUE = 6,
   CARILLON__V1__EXECUTION__ORIGIN__BACKFILL = 7,
-  CARILLON__V1__EXECUTION__ORIGIN__REPLAY = 8,
   CARILLON__V1__EXECUTION__ORIGIN__HANDLER = 9,
   CARILLON__V1__EXECUTION__ORIGIN__BOOT = 10
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__EXECUTION__ORIGIN)
@@ -283,11 +282,9 @@ struct  Carillon__V1__Execution
   Carillon__V1__Waiting *waiting;
   protobuf_c_boolean cancelling;
   Google__Protobuf__Timestamp *create_time;
-  Google__Protobuf__Timestamp *update_time;
   size_t n_labels;
   Carillon__V1__Execution__LabelsEntry **labels;
   ProtobufCBinaryData creator;
-  uint64_t version;
   Google__Protobuf__Timestamp *due_time;
   Google__Protobuf__Timestamp *start_time;
   Google__Protobuf__Timestamp *end_time;
@@ -326,8 +323,6 @@ struct  Carillon__V1__Execution
   Carillon__V1__Placement *placement;
   Carillon__V1__Target *target;
   uint32_t flow_depth;
-  size_t n_redacted;
-  ProtobufCBinaryData *redacted;
   uint64_t payload_bytes;
   uint64_t result_bytes;
   size_t n_warnings;
@@ -360,7 +355,7 @@ struct  Carillon__V1__Execution
 };
 #define CARILLON__V1__EXECUTION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__execution__descriptor) \
-    , {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, 0, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, NULL, NULL, NULL, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, NULL, {0,NULL}, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, NULL, NULL, 0, 0, NULL, 0,NULL, NULL, NULL, 0, 0,NULL, 0, 0, 0,NULL, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__ENQUEUE_RESPONSE__DISPOSITION__DISPOSITION_UNSPECIFIED, {0,NULL}, NULL, {0,NULL}, {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, 0, {0,NULL}, {0,NULL}, 0,NULL, 0, 0 }
+    , {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, 0, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0, NULL, 0,NULL, {0,NULL}, NULL, NULL, NULL, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, NULL, {0,NULL}, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, NULL, NULL, 0, 0, NULL, 0,NULL, NULL, NULL, 0, 0, 0, 0,NULL, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__ENQUEUE_RESPONSE__DISPOSITION__DISPOSITION_UNSPECIFIED, {0,NULL}, NULL, {0,NULL}, {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, 0, {0,NULL}, {0,NULL}, 0,NULL, 0, 0 }
 
 
 struct  Carillon__V1__OmittedHosts
@@ -400,12 +395,11 @@ struct  Carillon__V1__Waiting
   ProtobufCBinaryData *on;
   uint64_t behind;
   Google__Protobuf__Timestamp *until_time;
-  Google__Protobuf__Duration *estimate;
   Carillon__V1__Waiting__Subject subject;
 };
 #define CARILLON__V1__WAITING__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__waiting__descriptor) \
-    , CARILLON__V1__WAITING__REASON__REASON_UNSPECIFIED, {0,NULL}, 0,NULL, 0, NULL, NULL, CARILLON__V1__WAITING__SUBJECT__SUBJECT_UNSPECIFIED }
+    , CARILLON__V1__WAITING__REASON__REASON_UNSPECIFIED, {0,NULL}, 0,NULL, 0, NULL, CARILLON__V1__WAITING__SUBJECT__SUBJECT_UNSPECIFIED }
 
 
 typedef enum {
@@ -427,7 +421,6 @@ struct  Carillon__V1__Attempt
   Carillon__V1__Attempt__Outcome outcome;
   ProtobufCBinaryData error;
   uint32_t signal;
-  uint64_t log_start;
   uint64_t log_end;
   Google__Protobuf__Duration *retry_delay;
   ProtobufCBinaryData handler_version;
@@ -447,27 +440,23 @@ struct  Carillon__V1__Attempt
 };
 #define CARILLON__V1__ATTEMPT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__attempt__descriptor) \
-    , 0, {0,NULL}, {0,NULL}, 0, NULL, NULL, NULL, CARILLON__V1__ATTEMPT__OUTCOME__OUTCOME_UNSPECIFIED, {0,NULL}, 0, 0, 0, NULL, {0,NULL}, 0, NULL, 0,NULL, {0,NULL}, NULL, 0, 0, {0,NULL}, CARILLON__V1__ATTEMPT__EXIT_CODE_PRESENCE__NOT_SET, {0} }
+    , 0, {0,NULL}, {0,NULL}, 0, NULL, NULL, NULL, CARILLON__V1__ATTEMPT__OUTCOME__OUTCOME_UNSPECIFIED, {0,NULL}, 0, 0, NULL, {0,NULL}, 0, NULL, 0,NULL, {0,NULL}, NULL, 0, 0, {0,NULL}, CARILLON__V1__ATTEMPT__EXIT_CODE_PRESENCE__NOT_SET, {0} }
 
 
 struct  Carillon__V1__DueTime
 {
   ProtobufCMessage base;
   ProtobufCBinaryData schedule;
-  uint64_t schedule_version;
   Google__Protobuf__Timestamp *due_time;
   Google__Protobuf__Timestamp *jittered_time;
   Google__Protobuf__Timestamp *fire_time;
   Google__Protobuf__Timestamp *grant_time;
   uint64_t stands_for;
-  Carillon__V1__TimeRange *range;
-  Google__Protobuf__Timestamp *previous_success_time;
-  protobuf_c_boolean late;
   ProtobufCBinaryData backfill;
 };
 #define CARILLON__V1__DUE_TIME__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__due_time__descriptor) \
-    , {0,NULL}, 0, NULL, NULL, NULL, NULL, 0, NULL, NULL, 0, {0,NULL} }
+    , {0,NULL}, NULL, NULL, NULL, NULL, 0, {0,NULL} }
 
 
 struct  Carillon__V1__ExecutionProgress
@@ -475,11 +464,10 @@ struct  Carillon__V1__ExecutionProgress
   ProtobufCMessage base;
   uint32_t percent;
   ProtobufCBinaryData message;
-  Google__Protobuf__Timestamp *time;
 };
 #define CARILLON__V1__EXECUTION_PROGRESS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__execution_progress__descriptor) \
-    , 0, {0,NULL}, NULL }
+    , 0, {0,NULL} }
 
 
 struct  Carillon__V1__ApprovalState
@@ -657,11 +645,10 @@ struct  Carillon__V1__CancelExecutionRequest
   ProtobufCBinaryData execution;
   ProtobufCBinaryData reason;
   Google__Protobuf__Duration *grace;
-  uint64_t expected_version;
 };
 #define CARILLON__V1__CANCEL_EXECUTION_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__cancel_execution_request__descriptor) \
-    , {0,NULL}, {0,NULL}, NULL, 0 }
+    , {0,NULL}, {0,NULL}, NULL }
 
 
 struct  Carillon__V1__AbandonExecutionRequest
@@ -682,11 +669,10 @@ struct  Carillon__V1__DeleteExecutionRequest
 {
   ProtobufCMessage base;
   ProtobufCBinaryData execution;
-  uint64_t expected_version;
 };
 #define CARILLON__V1__DELETE_EXECUTION_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__delete_execution_request__descriptor) \
-    , {0,NULL}, 0 }
+    , {0,NULL} }
 
 
 struct  Carillon__V1__RequeueExecutionsRequest
@@ -835,7 +821,6 @@ struct  Carillon__V1__ListLogsResponse
   size_t n_lines;
   Carillon__V1__LogLine **lines;
   ProtobufCBinaryData next_page_token;
-  ProtobufCBinaryData previous_page_token;
   protobuf_c_boolean truncated;
   uint64_t dropped_bytes;
   protobuf_c_boolean open;
@@ -843,7 +828,7 @@ struct  Carillon__V1__ListLogsResponse
 };
 #define CARILLON__V1__LIST_LOGS_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_logs_response__descriptor) \
-    , 0,NULL, {0,NULL}, {0,NULL}, 0, 0, 0, {0,NULL} }
+    , 0,NULL, {0,NULL}, 0, 0, 0, {0,NULL} }
 
 
 struct  Carillon__V1__SearchLogsRequest

@@ -34,7 +34,6 @@ typedef struct Carillon__V1__Module__Listener Carillon__V1__Module__Listener;
 typedef struct Carillon__V1__Module__Emitter Carillon__V1__Module__Emitter;
 typedef struct Carillon__V1__Module__Route Carillon__V1__Module__Route;
 typedef struct Carillon__V1__Module__Version Carillon__V1__Module__Version;
-typedef struct Carillon__V1__Module__LabelsEntry Carillon__V1__Module__LabelsEntry;
 typedef struct Carillon__V1__ApplyModuleRequest Carillon__V1__ApplyModuleRequest;
 typedef struct Carillon__V1__BundleFunctions Carillon__V1__BundleFunctions;
 typedef struct Carillon__V1__ApplyModuleResponse Carillon__V1__ApplyModuleResponse;
@@ -157,7 +156,6 @@ struct  Carillon__V1__Module__Handler
   ProtobufCMessage base;
   ProtobufCBinaryData name;
   ProtobufCBinaryData path;
-  ProtobufCBinaryData description;
   ProtobufCBinaryData schedule;
   Google__Protobuf__Duration *timeout;
   ProtobufCBinaryData job;
@@ -168,7 +166,7 @@ struct  Carillon__V1__Module__Handler
 };
 #define CARILLON__V1__MODULE__HANDLER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__module__handler__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, {0,NULL}, CARILLON__V1__MODULE__HANDLER__RETRIES_PRESENCE__NOT_SET, {0} }
+    , {0,NULL}, {0,NULL}, {0,NULL}, NULL, {0,NULL}, CARILLON__V1__MODULE__HANDLER__RETRIES_PRESENCE__NOT_SET, {0} }
 
 
 struct  Carillon__V1__Module__Listener
@@ -234,17 +232,6 @@ struct  Carillon__V1__Module__Version
     , {0,NULL}, {0,NULL}, NULL, {0,NULL} }
 
 
-struct  Carillon__V1__Module__LabelsEntry
-{
-  ProtobufCMessage base;
-  ProtobufCBinaryData key;
-  ProtobufCBinaryData value;
-};
-#define CARILLON__V1__MODULE__LABELS_ENTRY__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__module__labels_entry__descriptor) \
-    , {0,NULL}, {0,NULL} }
-
-
 struct  Carillon__V1__Module
 {
   ProtobufCMessage base;
@@ -264,12 +251,8 @@ struct  Carillon__V1__Module
   Carillon__V1__Module__Emitter **emitters;
   size_t n_routes;
   Carillon__V1__Module__Route **routes;
-  size_t n_isolation;
-  ProtobufCBinaryData *isolation;
   Google__Protobuf__Timestamp *create_time;
   Google__Protobuf__Timestamp *update_time;
-  size_t n_labels;
-  Carillon__V1__Module__LabelsEntry **labels;
   ProtobufCBinaryData creator;
   size_t n_history;
   Carillon__V1__Module__Version **history;
@@ -279,7 +262,7 @@ struct  Carillon__V1__Module
 };
 #define CARILLON__V1__MODULE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__module__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, CARILLON__V1__MODULE__STATE__STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, NULL, NULL, 0,NULL, {0,NULL}, 0,NULL, NULL, 0,NULL }
+    , {0,NULL}, {0,NULL}, 0, CARILLON__V1__MODULE__STATE__STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, 0,NULL, 0,NULL, NULL, NULL, {0,NULL}, 0,NULL, NULL, 0,NULL }
 
 
 struct  Carillon__V1__ApplyModuleRequest
@@ -528,9 +511,6 @@ void   carillon__v1__module__route__init
 /* Carillon__V1__Module__Version methods */
 void   carillon__v1__module__version__init
                      (Carillon__V1__Module__Version         *message);
-/* Carillon__V1__Module__LabelsEntry methods */
-void   carillon__v1__module__labels_entry__init
-                     (Carillon__V1__Module__LabelsEntry         *message);
 /* Carillon__V1__Module methods */
 void   carillon__v1__module__init
                      (Carillon__V1__Module         *message);
@@ -617,9 +597,6 @@ typedef void (*Carillon__V1__Module__Route_Closure)
 typedef void (*Carillon__V1__Module__Version_Closure)
                  (const Carillon__V1__Module__Version *message,
                   void *closure_data);
-typedef void (*Carillon__V1__Module__LabelsEntry_Closure)
-                 (const Carillon__V1__Module__LabelsEntry *message,
-                  void *closure_data);
 typedef void (*Carillon__V1__Module_Closure)
                  (const Carillon__V1__Module *message,
                   void *closure_data);
@@ -690,7 +667,6 @@ extern const ProtobufCMessageDescriptor carillon__v1__module__emitter__descripto
 extern const ProtobufCMessageDescriptor carillon__v1__module__route__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__module__route__signature_scheme__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__module__version__descriptor;
-extern const ProtobufCMessageDescriptor carillon__v1__module__labels_entry__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__module__state__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__apply_module_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__bundle_functions__descriptor;

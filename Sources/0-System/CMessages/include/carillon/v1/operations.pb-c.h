@@ -21,7 +21,6 @@ PROTOBUF_C__BEGIN_DECLS
 
 typedef struct Carillon__V1__Operation Carillon__V1__Operation;
 typedef struct Carillon__V1__Operation__FailedRun Carillon__V1__Operation__FailedRun;
-typedef struct Carillon__V1__Operation__LabelsEntry Carillon__V1__Operation__LabelsEntry;
 typedef struct Carillon__V1__GetOperationRequest Carillon__V1__GetOperationRequest;
 typedef struct Carillon__V1__ListOperationsRequest Carillon__V1__ListOperationsRequest;
 typedef struct Carillon__V1__ListOperationsResponse Carillon__V1__ListOperationsResponse;
@@ -39,10 +38,7 @@ typedef enum _Carillon__V1__Operation__Kind {
   CARILLON__V1__OPERATION__KIND__PURGE = 4,
   CARILLON__V1__OPERATION__KIND__REPRIORITIZE = 5,
   CARILLON__V1__OPERATION__KIND__BACKFILL = 6,
-  CARILLON__V1__OPERATION__KIND__REPLAY = 7,
-  CARILLON__V1__OPERATION__KIND__RETENTION = 8,
-  CARILLON__V1__OPERATION__KIND__DELETE = 9,
-  CARILLON__V1__OPERATION__KIND__MAKE_UP = 10
+  CARILLON__V1__OPERATION__KIND__REPLAY = 7
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__OPERATION__KIND)
 } Carillon__V1__Operation__Kind;
 typedef enum _Carillon__V1__Operation__State {
@@ -70,17 +66,6 @@ struct  Carillon__V1__Operation__FailedRun
     , NULL, {0,NULL}, {0,NULL}, {0,NULL} }
 
 
-struct  Carillon__V1__Operation__LabelsEntry
-{
-  ProtobufCMessage base;
-  ProtobufCBinaryData key;
-  ProtobufCBinaryData value;
-};
-#define CARILLON__V1__OPERATION__LABELS_ENTRY__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__operation__labels_entry__descriptor) \
-    , {0,NULL}, {0,NULL} }
-
-
 struct  Carillon__V1__Operation
 {
   ProtobufCMessage base;
@@ -98,8 +83,6 @@ struct  Carillon__V1__Operation
   uint64_t version;
   Google__Protobuf__Timestamp *create_time;
   Google__Protobuf__Timestamp *update_time;
-  size_t n_labels;
-  Carillon__V1__Operation__LabelsEntry **labels;
   ProtobufCBinaryData creator;
   Google__Protobuf__Timestamp *end_time;
   Google__Protobuf__Duration *estimate;
@@ -118,7 +101,7 @@ struct  Carillon__V1__Operation
 };
 #define CARILLON__V1__OPERATION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__operation__descriptor) \
-    , {0,NULL}, CARILLON__V1__OPERATION__KIND__KIND_UNSPECIFIED, CARILLON__V1__OPERATION__STATE__STATE_UNSPECIFIED, 0, 0, 0, 0, {0,NULL}, NULL, 0,NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, NULL, {0,NULL}, 0, {0,NULL}, NULL, 0, 0,NULL, 0, 0,NULL, NULL }
+    , {0,NULL}, CARILLON__V1__OPERATION__KIND__KIND_UNSPECIFIED, CARILLON__V1__OPERATION__STATE__STATE_UNSPECIFIED, 0, 0, 0, 0, {0,NULL}, NULL, 0,NULL, 0, NULL, NULL, {0,NULL}, NULL, NULL, NULL, {0,NULL}, 0, {0,NULL}, NULL, 0, 0,NULL, 0, 0,NULL, NULL }
 
 
 struct  Carillon__V1__GetOperationRequest
@@ -182,9 +165,6 @@ struct  Carillon__V1__WaitOperationRequest
 /* Carillon__V1__Operation__FailedRun methods */
 void   carillon__v1__operation__failed_run__init
                      (Carillon__V1__Operation__FailedRun         *message);
-/* Carillon__V1__Operation__LabelsEntry methods */
-void   carillon__v1__operation__labels_entry__init
-                     (Carillon__V1__Operation__LabelsEntry         *message);
 /* Carillon__V1__Operation methods */
 void   carillon__v1__operation__init
                      (Carillon__V1__Operation         *message);
@@ -207,9 +187,6 @@ void   carillon__v1__wait_operation_request__init
 
 typedef void (*Carillon__V1__Operation__FailedRun_Closure)
                  (const Carillon__V1__Operation__FailedRun *message,
-                  void *closure_data);
-typedef void (*Carillon__V1__Operation__LabelsEntry_Closure)
-                 (const Carillon__V1__Operation__LabelsEntry *message,
                   void *closure_data);
 typedef void (*Carillon__V1__Operation_Closure)
                  (const Carillon__V1__Operation *message,
@@ -237,7 +214,6 @@ typedef void (*Carillon__V1__WaitOperationRequest_Closure)
 
 extern const ProtobufCMessageDescriptor carillon__v1__operation__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__operation__failed_run__descriptor;
-extern const ProtobufCMessageDescriptor carillon__v1__operation__labels_entry__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__operation__kind__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__operation__state__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__get_operation_request__descriptor;

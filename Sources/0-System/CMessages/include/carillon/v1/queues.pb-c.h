@@ -19,7 +19,6 @@ PROTOBUF_C__BEGIN_DECLS
 #include "carillon/v1/schedules.pb-c.h"
 #include "carillon/v1/types.pb-c.h"
 #include "carillon/v1/workers.pb-c.h"
-#include "google/protobuf/duration.pb-c.h"
 #include "google/protobuf/empty.pb-c.h"
 #include "google/protobuf/field_mask.pb-c.h"
 #include "google/protobuf/timestamp.pb-c.h"
@@ -106,7 +105,6 @@ struct  Carillon__V1__Queue
 {
   ProtobufCMessage base;
   ProtobufCBinaryData name;
-  ProtobufCBinaryData id;
   uint64_t version;
   ProtobufCBinaryData description;
   uint32_t concurrency;
@@ -118,13 +116,11 @@ struct  Carillon__V1__Queue
   Carillon__V1__ExclusionWindow **windows;
   uint64_t depth_limit;
   uint64_t depth_limit_per_key;
-  Google__Protobuf__Duration *aging;
   uint32_t concurrency_per_key;
   Google__Protobuf__Timestamp *create_time;
   Google__Protobuf__Timestamp *update_time;
   size_t n_labels;
   Carillon__V1__Queue__LabelsEntry **labels;
-  ProtobufCBinaryData creator;
   uint64_t pending;
   uint64_t running;
   uint64_t delayed;
@@ -137,7 +133,7 @@ struct  Carillon__V1__Queue
 };
 #define CARILLON__V1__QUEUE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__queue__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, 0, NULL, NULL, 0,NULL, 0,NULL, 0, 0, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, 0, 0, 0, 0,NULL, NULL, 0, NULL }
+    , {0,NULL}, 0, {0,NULL}, 0, NULL, NULL, 0,NULL, 0,NULL, 0, 0, 0, NULL, NULL, 0,NULL, 0, 0, 0, 0, 0,NULL, NULL, 0, NULL }
 
 
 struct  Carillon__V1__GetQueueRequest

@@ -42,10 +42,6 @@ struct  Carillon__V1__Settings
   uint64_t payload_bytes;
   uint64_t result_bytes;
   uint64_t event_bytes;
-  uint32_t batch_items;
-  uint64_t batch_bytes;
-  uint32_t labels;
-  uint32_t label_value_bytes;
   uint64_t idempotency_keys;
   Google__Protobuf__Duration *idempotency_age;
   uint64_t queue_depth;
@@ -59,25 +55,15 @@ struct  Carillon__V1__Settings
   uint32_t consumers;
   Google__Protobuf__Duration *session_ttl;
   Google__Protobuf__Duration *kill_grace;
-  Google__Protobuf__Duration *attempt_timeout;
   Google__Protobuf__Duration *lateness;
   Google__Protobuf__Duration *catch_up_window;
   Carillon__V1__Retention *retention;
   Carillon__V1__Retention__Rule *event_retention;
-  uint64_t log_budget_bytes_per_second;
-  uint32_t log_budget_percent;
-  uint64_t bundle_bytes;
   uint32_t jobs;
-  uint64_t live_executions;
-  uint32_t listeners_per_event;
-  uint32_t lost_limit;
-  Google__Protobuf__Duration *history_age;
-  uint64_t history_count;
   Google__Protobuf__Duration *audit_age;
   size_t n_redaction_rules;
   ProtobufCBinaryData *redaction_rules;
   protobuf_c_boolean events_must_be_declared;
-  protobuf_c_boolean follow_system_zones;
   size_t n_warnings;
   ProtobufCBinaryData *warnings;
   protobuf_c_boolean no_default_masking;
@@ -87,7 +73,7 @@ struct  Carillon__V1__Settings
 };
 #define CARILLON__V1__SETTINGS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__settings__descriptor) \
-    , 0, NULL, {0,NULL}, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, NULL, 0, NULL, 0,NULL, 0, 0, 0,NULL, 0, 0, 0, NULL }
+    , 0, NULL, {0,NULL}, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, NULL, 0,NULL, 0, 0,NULL, 0, 0, 0, NULL }
 
 
 struct  Carillon__V1__LogBucket

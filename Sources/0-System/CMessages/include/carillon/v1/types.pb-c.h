@@ -115,7 +115,8 @@ typedef enum _Carillon__V1__Warning__Code {
   CARILLON__V1__WARNING__CODE__LATER_SUCCESS = 115,
   CARILLON__V1__WARNING__CODE__SCHEDULE_VALUES_DIFFER = 116,
   CARILLON__V1__WARNING__CODE__OTHER_SUCCESS = 117,
-  CARILLON__V1__WARNING__CODE__OUTCOME_UNKNOWN = 118
+  CARILLON__V1__WARNING__CODE__OUTCOME_UNKNOWN = 118,
+  CARILLON__V1__WARNING__CODE__CHANGED_BY_UPGRADE = 119
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__WARNING__CODE)
 } Carillon__V1__Warning__Code;
 typedef enum _Carillon__V1__RetryPolicy__Backoff {
@@ -580,11 +581,10 @@ struct  Carillon__V1__TraceContext
 {
   ProtobufCMessage base;
   ProtobufCBinaryData traceparent;
-  ProtobufCBinaryData tracestate;
 };
 #define CARILLON__V1__TRACE_CONTEXT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__trace_context__descriptor) \
-    , {0,NULL}, {0,NULL} }
+    , {0,NULL} }
 
 
 struct  Carillon__V1__EventDraft__HeadersEntry

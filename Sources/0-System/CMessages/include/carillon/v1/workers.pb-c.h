@@ -59,7 +59,6 @@ typedef struct Carillon__V1__WorkResponse__Result Carillon__V1__WorkResponse__Re
 typedef struct Carillon__V1__WorkResponse__Results Carillon__V1__WorkResponse__Results;
 typedef struct Carillon__V1__WorkResponse__Beat Carillon__V1__WorkResponse__Beat;
 typedef struct Carillon__V1__WorkResponse__Drain Carillon__V1__WorkResponse__Drain;
-typedef struct Carillon__V1__WorkResponse__Redirect Carillon__V1__WorkResponse__Redirect;
 typedef struct Carillon__V1__OpenSessionRequest Carillon__V1__OpenSessionRequest;
 typedef struct Carillon__V1__OpenSessionResponse Carillon__V1__OpenSessionResponse;
 typedef struct Carillon__V1__KeepAliveRequest Carillon__V1__KeepAliveRequest;
@@ -101,8 +100,7 @@ typedef enum _Carillon__V1__Hold__Scope {
 } Carillon__V1__Hold__Scope;
 typedef enum _Carillon__V1__LogChunk__Compression {
   CARILLON__V1__LOG_CHUNK__COMPRESSION__COMPRESSION_UNSPECIFIED = 0,
-  CARILLON__V1__LOG_CHUNK__COMPRESSION__NONE = 1,
-  CARILLON__V1__LOG_CHUNK__COMPRESSION__ZLIB = 2
+  CARILLON__V1__LOG_CHUNK__COMPRESSION__NONE = 1
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__LOG_CHUNK__COMPRESSION)
 } Carillon__V1__LogChunk__Compression;
 typedef enum _Carillon__V1__CrashReport__Evidence {
@@ -115,9 +113,7 @@ typedef enum _Carillon__V1__Worker__State {
   CARILLON__V1__WORKER__STATE__STATE_UNSPECIFIED = 0,
   CARILLON__V1__WORKER__STATE__ACTIVE = 1,
   CARILLON__V1__WORKER__STATE__DRAINING = 2,
-  CARILLON__V1__WORKER__STATE__DRAINED = 3,
-  CARILLON__V1__WORKER__STATE__SET_ASIDE = 4,
-  CARILLON__V1__WORKER__STATE__LOST = 5
+  CARILLON__V1__WORKER__STATE__DRAINED = 3
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__WORKER__STATE)
 } Carillon__V1__Worker__State;
 
@@ -341,17 +337,15 @@ struct  Carillon__V1__Welcome
   size_t n_still_held;
   Carillon__V1__HeldLease **still_held;
   uint64_t epoch;
-  uint64_t last_answered;
   Google__Protobuf__Duration *kill_grace;
   protobuf_c_boolean draining;
-  uint64_t log_budget_bytes;
   Carillon__V1__Capabilities *capabilities;
   size_t n_warnings;
   ProtobufCBinaryData *warnings;
 };
 #define CARILLON__V1__WELCOME__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__welcome__descriptor) \
-    , {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0,NULL, 0, 0, NULL, 0, 0, NULL, 0,NULL }
+    , {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0,NULL, 0, NULL, 0, NULL, 0,NULL }
 
 
 struct  Carillon__V1__Lease__LabelsEntry
@@ -399,7 +393,6 @@ struct  Carillon__V1__Lease
   ProtobufCBinaryData requeued_from;
   Carillon__V1__LogPolicy *logs;
   ProtobufCBinaryData event;
-  ProtobufCBinaryData event_name;
   ProtobufCBinaryData parent;
   size_t n_children;
   Carillon__V1__ChildResult **children;
@@ -424,7 +417,7 @@ struct  Carillon__V1__Lease
 };
 #define CARILLON__V1__LEASE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__lease__descriptor) \
-    , {0,NULL}, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0, NULL, {0,NULL}, {0,NULL}, 0, NULL, NULL, {0,NULL}, 0,NULL, NULL, NULL, {0,NULL}, 0,NULL, CARILLON__V1__ATTEMPT__OUTCOME__OUTCOME_UNSPECIFIED, {0,NULL}, NULL, NULL, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, {0,NULL}, NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, 0, {0,NULL}, {0,NULL}, NULL, 0 }
+    , {0,NULL}, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0, NULL, {0,NULL}, {0,NULL}, 0, NULL, NULL, {0,NULL}, 0,NULL, NULL, NULL, {0,NULL}, 0,NULL, CARILLON__V1__ATTEMPT__OUTCOME__OUTCOME_UNSPECIFIED, {0,NULL}, NULL, NULL, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, 0, {0,NULL}, {0,NULL}, NULL, 0 }
 
 
 struct  Carillon__V1__ChildResult
@@ -775,18 +768,6 @@ struct  Carillon__V1__WorkResponse__Drain
     , NULL, {0,NULL} }
 
 
-struct  Carillon__V1__WorkResponse__Redirect
-{
-  ProtobufCMessage base;
-  ProtobufCBinaryData address;
-  ProtobufCBinaryData node;
-  ProtobufCBinaryData reason;
-};
-#define CARILLON__V1__WORK_RESPONSE__REDIRECT__INIT \
- { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__work_response__redirect__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL} }
-
-
 typedef enum {
   CARILLON__V1__WORK_RESPONSE__MESSAGE__NOT_SET = 0,
   CARILLON__V1__WORK_RESPONSE__MESSAGE_LEASE = 1,
@@ -794,8 +775,7 @@ typedef enum {
   CARILLON__V1__WORK_RESPONSE__MESSAGE_BEAT = 3,
   CARILLON__V1__WORK_RESPONSE__MESSAGE_CANCEL = 4,
   CARILLON__V1__WORK_RESPONSE__MESSAGE_WELCOME = 5,
-  CARILLON__V1__WORK_RESPONSE__MESSAGE_DRAIN = 6,
-  CARILLON__V1__WORK_RESPONSE__MESSAGE_REDIRECT = 7
+  CARILLON__V1__WORK_RESPONSE__MESSAGE_DRAIN = 6
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__WORK_RESPONSE__MESSAGE__CASE)
 } Carillon__V1__WorkResponse__MessageCase;
 
@@ -810,7 +790,6 @@ struct  Carillon__V1__WorkResponse
     Carillon__V1__WorkResponse__Cancel *cancel;
     Carillon__V1__Welcome *welcome;
     Carillon__V1__WorkResponse__Drain *drain;
-    Carillon__V1__WorkResponse__Redirect *redirect;
   };
 };
 #define CARILLON__V1__WORK_RESPONSE__INIT \
@@ -1064,18 +1043,14 @@ struct  Carillon__V1__Worker
   uint32_t busy;
   size_t n_leases;
   Carillon__V1__HeldLease **leases;
-  ProtobufCBinaryData node;
   Google__Protobuf__Timestamp *seen_time;
   size_t n_isolation;
   ProtobufCBinaryData *isolation;
   Carillon__V1__WorkResponse__Drain *drain;
-  uint64_t completed;
   Google__Protobuf__Timestamp *create_time;
-  Google__Protobuf__Timestamp *update_time;
   size_t n_labels;
   Carillon__V1__Worker__LabelsEntry **labels;
   ProtobufCBinaryData creator;
-  uint64_t failed;
   ProtobufCBinaryData host;
   uint32_t process;
   Google__Protobuf__Duration *ttl;
@@ -1084,7 +1059,7 @@ struct  Carillon__V1__Worker
 };
 #define CARILLON__V1__WORKER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__worker__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, CARILLON__V1__WORKER__STATE__STATE_UNSPECIFIED, {0,NULL}, 0,NULL, 0,NULL, 0, 0, 0,NULL, {0,NULL}, NULL, 0,NULL, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, {0,NULL}, 0, NULL, NULL, {0,NULL} }
+    , {0,NULL}, {0,NULL}, 0, CARILLON__V1__WORKER__STATE__STATE_UNSPECIFIED, {0,NULL}, 0,NULL, 0,NULL, 0, 0, 0,NULL, NULL, 0,NULL, NULL, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, NULL, NULL, {0,NULL} }
 
 
 struct  Carillon__V1__ListWorkersRequest
@@ -1292,9 +1267,6 @@ void   carillon__v1__work_response__beat__init
 /* Carillon__V1__WorkResponse__Drain methods */
 void   carillon__v1__work_response__drain__init
                      (Carillon__V1__WorkResponse__Drain         *message);
-/* Carillon__V1__WorkResponse__Redirect methods */
-void   carillon__v1__work_response__redirect__init
-                     (Carillon__V1__WorkResponse__Redirect         *message);
 /* Carillon__V1__WorkResponse methods */
 void   carillon__v1__work_response__init
                      (Carillon__V1__WorkResponse         *message);
@@ -1492,9 +1464,6 @@ typedef void (*Carillon__V1__WorkResponse__Beat_Closure)
 typedef void (*Carillon__V1__WorkResponse__Drain_Closure)
                  (const Carillon__V1__WorkResponse__Drain *message,
                   void *closure_data);
-typedef void (*Carillon__V1__WorkResponse__Redirect_Closure)
-                 (const Carillon__V1__WorkResponse__Redirect *message,
-                  void *closure_data);
 typedef void (*Carillon__V1__WorkResponse_Closure)
                  (const Carillon__V1__WorkResponse *message,
                   void *closure_data);
@@ -1625,7 +1594,6 @@ extern const ProtobufCMessageDescriptor carillon__v1__work_response__result__des
 extern const ProtobufCMessageDescriptor carillon__v1__work_response__results__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__work_response__beat__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__work_response__drain__descriptor;
-extern const ProtobufCMessageDescriptor carillon__v1__work_response__redirect__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__open_session_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__open_session_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__keep_alive_request__descriptor;
