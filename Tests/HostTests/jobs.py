@@ -14,7 +14,7 @@ limits=$(cd "/sys/fs/cgroup$group" && cat memory.max pids.max cpu.max 2>/dev/nul
 printf '{"user": "%s", "group": "%s", "limits": "%s"}' "$(id -un)" "$group" "${limits% }" >&3"""
 # The last two complete after a minute if nothing stops them.
 JOBS = {
-    "spin": ("--cpu-permille 200 --memory 64MiB --processes 20", SPIN),
+    "spin": ("--cpu 0.2 --memory 64MiB --processes 20", SPIN),
     "allocate": ("--memory 16MiB", "dd if=/dev/zero bs=48M count=1 | sleep 60"),
     "fork": ("--processes 5", "for n in 1 2 3 4 5 6 7 8; do sleep 60 & done; wait"),
 }

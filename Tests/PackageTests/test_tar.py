@@ -127,9 +127,9 @@ class OnGlibc234(unittest.TestCase):
         self.addCleanup(server.server_close)
         self.addCleanup(server.shutdown)
         self.sh(
-            f"""clusterctl notice setup --allow 127.0.0.1 --timeout 90s
-            clusterctl notice channel create pager --url https://127.0.0.1:{server.server_port}/ --timeout 90s
-            clusterctl notice test pager --timeout 90s"""
+            f"""clusterctl notification setup --allow 127.0.0.1 --timeout 90s
+            clusterctl notification channel create pager --url https://127.0.0.1:{server.server_port}/ --timeout 90s
+            clusterctl notification test pager --timeout 90s"""
         )
         self.assertEqual(len(server.bodies), 1)
 

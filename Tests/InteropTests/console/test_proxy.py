@@ -134,7 +134,7 @@ class Proxy(ConsoleTest):
         site.api.ok(
             "PUT", "/noticeSettings?updateMask=allowedHosts", {"allowedHosts": ["127.0.0.1"]}
         )
-        site.ctl("notice", "setup", "--console-url", site.url, token=self.token)
+        site.ctl("notification", "setup", "--console-url", site.url, token=self.token)
         site.post("/noticeChannels", name="pager", url=f"http://127.0.0.1:{server.server_port}")
         site.post("/jobs", name="watched", command="exit 1", notify={"to": ["pager"]})
         execution = site.enqueue("watched")

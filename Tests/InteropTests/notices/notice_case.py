@@ -51,7 +51,7 @@ class NoticeCase(unittest.TestCase):
     def hook(self, name, flags="", status=200):
         """A receiver, and a channel to it."""
         server = self.serve(HookServer(status))
-        self.ctl(f"notice channel create {name} --url {server.url} {flags}")
+        self.ctl(f"notification channel create {name} --url {server.url} {flags}")
         return server
 
     def execute(self, job):

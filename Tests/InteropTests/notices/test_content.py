@@ -32,9 +32,9 @@ class Content(NoticeCase):
         self.delivered("job=later")
         self.assertEqual(self.states(f"recipient={to}&undelivered=true"), [("spam", "REJECTED")])
         self.assertEqual(len(self.mail.rejected), 3)
-        self.ctl("notice list --undelivered", "554 5.7.1")
+        self.ctl("notification list --undelivered", "554 5.7.1")
         self.mail.rejects = None
-        self.ctl("notice retry")
+        self.ctl("notification retry")
         self.delivered("job=spam")
 
     def test_skipped_runs_are_explained_and_repeated(self):
@@ -42,7 +42,7 @@ class Content(NoticeCase):
             "job create hung --command 'sleep 600' --schedule '* * * * * *' "
             "--notify hung@example.org --notify-remind-every 1s"
         )
-        self.addCleanup(self.ctl, "notice discard hung@example.org --yes")
+        self.addCleanup(self.ctl, "notification discard hung@example.org --yes")
         self.addCleanup(self.ctl, "job delete hung --yes --live cancel")
         eventually("a reminder", lambda: len(self.mail.mails) > 1, 60)
         first, second = self.mail.mails[:2]
@@ -55,14 +55,14 @@ class Content(NoticeCase):
     def test_an_absent_host_is_one_mail_whose_command_acknowledges_it(self):
         to = "rack@example.org"
         # Without a mail server, all of them wait together.
-        self.ctl("notice setup --smtp ''")
+        self.ctl("notification setup --smtp ''")
         for number in range(4):
             self.run_job(
                 f"far-{number}", "true", f"--notify {to} --notify-start-within 1s --on db7"
             )
             self.addCleanup(self.ctl, f"job delete far-{number} --yes --live cancel")
         eventually("four wait", lambda: len(self.notices(f"recipient={to}")) == 4, 60)
-        self.ctl(f"notice setup --smtp smtp://127.0.0.1:{self.mail.port}")
+        self.ctl(f"notification setup --smtp smtp://127.0.0.1:{self.mail.port}")
         self.delivered(f"recipient={to}", 4)
         (mail,) = self.mail.mails
         self.assertEqual(mail.subject, "[carillon] Outage of host db7 (4 jobs affected)")
@@ -80,8 +80,8 @@ class Content(NoticeCase):
         self.execute("dump")
         eventually("it waits", lambda: self.notices("job=dump"))
         self.assertIn("--mail-domain", self.notices("job=dump")[0]["lastError"])
-        self.refused("notice setup --mail-domain @example.org", "invalid email domain")
-        self.ctl("notice setup --mail-domain example.org")
+        self.refused("notification setup --mail-domain @example.org", "invalid email domain")
+        self.ctl("notification setup --mail-domain example.org")
         self.delivered("job=dump")
         (mail,) = self.mail.mails
         self.assertEqual(mail.recipients, ["root@example.org"])
@@ -143,7 +143,7 @@ class Content(NoticeCase):
     def test_each_output_is_mailed_whole_or_says_what_is_left_out(self):
         flags = "--notify out@example.org --notify-on output"
         # Without a mail server, all of them wait together.
-        self.ctl("notice setup --smtp ''")
+        self.ctl("notification setup --smtp ''")
         runs = [self.run_job("chatty", "seq 5000", flags), self.execute("chatty")]
         self.run_job("flood", "seq 100000", flags)
         self.run_job("broken", "seq 300; exit 2", flags)
@@ -151,7 +151,7 @@ class Content(NoticeCase):
         self.api.ok("GET", f"/executions/{self.execute('broken')}:await")
         self.run_job("shaky", "seq 300; exit 2", f"{flags} --notify-after-failures 2")
         eventually("five wait", lambda: len(self.notices("recipient=out@example.org")) == 5, 60)
-        self.ctl(f"notice setup --smtp smtp://127.0.0.1:{self.mail.port}")
+        self.ctl(f"notification setup --smtp smtp://127.0.0.1:{self.mail.port}")
         self.delivered("recipient=out@example.org", 5)
 
         def output(text):

@@ -52,7 +52,7 @@ class Delivery(NoticeCase):
         self.delivered("job=backup", 2)
         kinds = [mail.headers["X-Carillon-Notice"] for mail in self.mail.mails]
         self.assertEqual(kinds, ["failed", "recovered"])
-        self.ctl("notice list --job backup", "recovered")
+        self.ctl("notification list --job backup", "recovered")
 
     def test_the_other_kinds(self):
         server = self.hook("kinds")
@@ -74,7 +74,7 @@ class Delivery(NoticeCase):
 
     def test_a_storm_is_one_digest(self):
         slack = self.hook("chat", "--format slack")
-        self.ctl("notice setup --digest-window 1m")
+        self.ctl("notification setup --digest-window 1m")
         jobs = [f"storm-{number:02}" for number in range(25)]
         common = {"command": "exit 1", "retry": {"retries": 0}}
         common["notify"] = {"to": ["storm@example.org", "chat"]}
@@ -96,21 +96,21 @@ class Delivery(NoticeCase):
         servers["redirects"].headers["Location"] = elsewhere.url
         servers["refuses"].body = [b"/in/T0PSECRET is down"]
         self.mail.refusals = {"grey@example.org": "451 later", "opps@example.org": "550 unknown"}
-        self.ctl("notice setup --send-timeout 2s")
+        self.ctl("notification setup --send-timeout 2s")
         recipients = ",".join([*servers, *self.mail.refusals, "healthy"])
         self.run_job("loud", "echo '<!channel>'; exit 1", f"--notify {recipients}")
         eventually(
             "five errors", lambda: sum("lastError" in one for one in self.notices("job=loud")) == 5
         )
         self.assertIn("&lt;!channel&gt;", healthy.requests[0].json["text"])
-        said = self.ctl("notice list --undelivered")
+        said = self.ctl("notification list --undelivered")
         for words in ["did not respond within 2s", "status 503", "not followed", "451 later"]:
             self.assertIn(words, said)
         logs = "".join(log.read_text() for log in self.site.directory.glob("n?.log"))
         self.assertIn("status 503", logs)
         self.assertNotIn("T0PSECRET", said + logs)
 
-        self.ctl("notice discard opps@example.org --yes", "1 notification")
+        self.ctl("notification discard opps@example.org --yes", "1 notification")
         del self.mail.refusals["grey@example.org"]
         for server in servers.values():
             server.status = 200
@@ -122,7 +122,7 @@ class Delivery(NoticeCase):
 
     def lose_the_leader_while_it_sends(self, name, stop):
         server = self.hook(name, status=None)
-        self.ctl("notice setup --send-timeout 5m")
+        self.ctl("notification setup --send-timeout 5m")
         self.run_job(name, "echo broken; exit 1", f"--notify {name},{name}@example.org")
         self.delivered(f"recipient={name}@example.org")
         eventually("a transfer hangs", lambda: server.requests)

@@ -46,7 +46,7 @@ class FirstWeekTest(unittest.TestCase):
     def set_up_mail(self):
         flags = ["--smtp", f"smtp://127.0.0.1:{self.mail.port}", "--from", "cron@example.org"]
         flags += ["--mail-domain", "example.org", "--digest-window", "1s"]
-        self.cluster.ctl("notice", "setup", *flags)
+        self.cluster.ctl("notification", "setup", *flags)
 
     def set_mode(self, script, mode):
         self.mail.mails.clear()

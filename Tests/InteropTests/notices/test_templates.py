@@ -25,14 +25,14 @@ class Templates(NoticeCase):
             servers[path.stem] = self.hook(path.stem, f"{template} {flags}")
         self.assertEqual(len(servers), 5)
         self.ctl("secret get pagerduty/routing-key", "channel pagerduty")
-        self.assertNotRegex(self.ctl("notice channel get pagerduty -o json"), "R0UTING|tk_1")
+        self.assertNotRegex(self.ctl("notification channel get pagerduty -o json"), "R0UTING|tk_1")
 
         noisy = r"""yes '"``` @everyone {{secret:ntfy/topic}} and so on and so forth' | head -999; echo last; exit 1"""
         self.run_job("noisy", noisy, f"--notify {','.join(servers)}")
         self.run_job("other", "exit 1", "--notify pagerduty")
         self.delivered("job=noisy", 5)
         for name, server in servers.items():
-            self.ctl(f"notice test {name}")
+            self.ctl(f"notification test {name}")
             real, sample = (
                 next(one for one in server.requests if text in one.body)
                 for text in [b"noisy failed on db1", b"Test notification"]
@@ -62,7 +62,7 @@ class Templates(NoticeCase):
             self.assertEqual(own, actions)
 
     def test_mistakes_are_refused_or_named(self):
-        create = "notice channel create wrong --url http://127.0.0.1:9/ --dry-run"
+        create = "notification channel create wrong --url http://127.0.0.1:9/ --dry-run"
         for flags, says in [
             ("--body '{\"a\": {{log}}}'", "not valid JSON"),
             ("--body '\"{{sumary}}\"'", "unknown placeholder {{sumary}}"),
@@ -77,20 +77,20 @@ class Templates(NoticeCase):
 
 class WatchedFromOutside(NoticeCase):
     def settings(self):
-        return json.loads(self.ctl("notice setup -o json"))
+        return json.loads(self.ctl("notification setup -o json"))
 
     def test_it_is_sent_only_with_a_quorum_and_its_failures_are_shown(self):
         monitor = self.serve(HookServer(404))
         self.ctl("secret set beat/url --no-jobs", given=monitor.url + "\n")
-        self.addCleanup(self.ctl, "notice setup --heartbeat-url-secret '' --timeout 60s")
+        self.addCleanup(self.ctl, "notification setup --heartbeat-url-secret '' --timeout 60s")
         self.ctl(
-            "notice setup --heartbeat-url-secret beat/url --heartbeat-interval 1s "
+            "notification setup --heartbeat-url-secret beat/url --heartbeat-interval 1s "
             "--disallow 127.0.0.1"
         )
         eventually("a failure", lambda: "404" in self.settings().get("heartbeatError", ""))
         said = self.site.run(BIN / "clusterctl", "doctor", statuses=None).stdout
         self.assertIn("the heartbeat is not being delivered", said)
-        self.assertNotIn("T0PSECRET", said + self.ctl("notice setup", "status 404"))
+        self.assertNotIn("T0PSECRET", said + self.ctl("notification setup", "status 404"))
         monitor.status = 200
         eventually("a success", lambda: "heartbeatSuccessTime" in self.settings())
         self.assertFalse(self.settings().get("heartbeatError"))
