@@ -1,6 +1,5 @@
 # Takes a backup of the cluster every night, and keeps the newest ones in a directory.
 # The page "Backup and recovery" of the manual explains how to set it up.
-edition: 2027
 name: cluster-backup
 description: Saves a backup of this Carillon cluster.
 schedule: "15 3 * * *"

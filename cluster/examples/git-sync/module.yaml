@@ -2,7 +2,6 @@
 # For a cluster with TLS, also copy its authority.pem into this directory.
 name: git-sync
 version: 2.1
-edition: 2027
 description: Applies the job files of a git repository.
 capabilities:
   jobs:

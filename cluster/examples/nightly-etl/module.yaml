@@ -1,6 +1,5 @@
 name: nightly-etl
 version: 1.0.0
-edition: 2027
 description: Sums up each day's orders by region
 capabilities:
   jobs:
