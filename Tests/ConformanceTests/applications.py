@@ -65,7 +65,7 @@ def function_name(row: Row) -> str:
 
 
 def keys_of(row: Row) -> dict[str, Any]:
-    return {"edition": 2027, "retries": 1, "retry": {"delay": "10ms"}} | row.keys
+    return {"retries": 1, "retry": {"delay": "10ms"}} | row.keys
 
 
 def python_source(way: str, head: str, declare: str, parameter: str, prologue: str) -> str:

@@ -29,7 +29,7 @@ class Row:
     python: str | None
     javascript: str | None
     outcome: Outcome
-    #: Job keys, in addition to edition 2027 and one retry.
+    #: Job keys, in addition to one retry.
     keys: dict[str, Any] = field(default_factory=dict)
     #: The ways that have another outcome, that outcome, and the reason.
     differs: tuple[tuple[str, ...], Outcome, str] | None = None

@@ -55,7 +55,7 @@ export interface ApplyJobsOptions extends DefinitionOptions {
   prune?: boolean;
   /** Only reports what would change. */
   dryRun?: boolean;
-  /** Deletes a job even if it has waiting executions, which edition 2027 otherwise refuses. */
+  /** Deletes a job even if it has waiting executions. */
   orphan?: boolean;
 }
 

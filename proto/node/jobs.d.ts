@@ -21,10 +21,7 @@ export interface Declaration {
  * maps the names of jobs to the types of their payloads.
  */
 export class Jobs<Payloads = Record<string, any>> {
-  /**
-   * `owner` names the set. An apply deletes this owner's other jobs, so the name must be unique. `edition`
-   * applies to each job that does not name its own.
-   */
+  /** `owner` names the set. An apply deletes this owner's other jobs, so the name must be unique. */
   constructor(owner: string, options?: Pick<api.JobInput, "edition">);
   readonly owner: string;
   /** Declares a job, and returns its handler. */

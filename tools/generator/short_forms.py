@@ -56,7 +56,7 @@ TYPES = {
     "EnqueueRequest.on": TEXTS,
     "FlowStep.undoes": ("str", '"all" | "none"'),
     "Interval.every": INTERVAL,
-    "Job.edition": ("str", '"none" | `${number}`'),
+    "Job.edition": ("str", '"2027"'),
     "Job.on": TEXTS,
     "Target.wave": ("str", "`${number}%`"),
 }

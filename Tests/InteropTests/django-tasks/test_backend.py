@@ -2,7 +2,6 @@
 
 import asyncio
 import functools
-import io
 import json
 import sys
 import threading
@@ -11,7 +10,7 @@ from datetime import timedelta
 from unittest import mock
 
 from asgiref.sync import async_to_sync, sync_to_async
-from django.core.management import CommandError, call_command
+from django.core.management import CommandError
 from django.db import connection, transaction
 from django.tasks import default_task_backend as backend
 from django.tasks import signals, task
@@ -245,19 +244,6 @@ class Backend(Case):
             ):
                 retries = {one.job.name: one.job.retry.retries for one in backend.jobs()}
             self.assertEqual((retries["unit.test_backend.plain"], retries["unit.echo"]), (2, 9))
-
-    def test_an_apply_warns_of_a_schedule_that_ignores_the_projects_time_zone(self):
-        for zone, own, warns in (
-            ("Asia/Tokyo", {}, True),
-            ("Asia/Tokyo", {"timezone": "UTC"}, False),
-            ("UTC", {}, False),
-        ):
-            with (
-                override_settings(TIME_ZONE=zone),
-                mock.patch.dict(job_options, {plain.module_path: {"schedule": "@daily", **own}}),
-            ):
-                call_command("carillon_apply", "--dry-run", stderr=(errors := io.StringIO()))
-            self.assertEqual("plain default to UTC" in errors.getvalue(), warns)
 
     def test_a_coroutine_behind_a_regular_decorator_is_awaited(self):
         self.assertEqual(self.finished(wrapped.enqueue()).return_value, 7)

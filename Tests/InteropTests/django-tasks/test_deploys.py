@@ -15,6 +15,7 @@ from carillon import api
 
 OLD = "@task\ndef remind(user): return user\n"
 NEW = "@task\ndef send(user): return -user\n"
+TASK = "@task\ndef f(): pass\n"
 
 
 class Deploys(ProjectCase):
@@ -34,7 +35,7 @@ class Deploys(ProjectCase):
         ids = self.enqueue_two(self.deploy(OLD))
         app = self.define(NEW)
         for flags in ["--dry-run"], []:
-            output = manage("carillon_apply", *flags)
+            output = manage("carillon_apply", "--orphan", *flags)
             self.assertRegex(output, r'2 tasks wait for .*@job\(name="app.remind"\).*job rename')
         for id in ids:
             orphan = backend.get_result(id)
@@ -45,15 +46,15 @@ class Deploys(ProjectCase):
         self.assertNotIn("remind: created", manage("carillon_apply"))
         self.assert_run(self.deploy(f'@job(name="app.remind")\n{NEW}'), ids)
 
-    def test_edition_2027_strands_tasks_only_with_a_flag(self):
-        for before, after, is_sent in (2027, 2027, False), (None, 2027, True), (2027, None, True):
+    def test_an_apply_strands_tasks_only_with_a_flag(self):
+        for is_sent in False, True:
             self.name += "x"
-            app = self.deploy(OLD, EDITION=before)
+            app = self.deploy(OLD)
             with crashing_sender():
                 app.remind.enqueue(1)
             if is_sent:
                 self.relay()
-            self.define(NEW, EDITION=after)
+            self.define(NEW)
             for flags in ["--dry-run"], []:
                 with self.assertRaisesRegex(CommandError, "(?s)1 task waits.*--orphan"):
                     manage("carillon_apply", *flags)
@@ -61,8 +62,8 @@ class Deploys(ProjectCase):
             self.assertRegex(manage("carillon_apply", "--orphan"), "(?s)1 task waits.*deleted")
 
     def test_an_apply_that_deletes_nothing_does_not_report_a_deletion(self):
-        self.deploy(OLD, EDITION=2027).remind.enqueue(1)
-        self.define(NEW, EDITION=2027)
+        self.deploy(OLD).remind.enqueue(1)
+        self.define(NEW)
         with self.assertLogs("carillon") as logs:
             self.assertRaises(CommandError, manage, "carillon_apply")
             self.assertRaises(CommandError, manage, "carillon_apply", "--dry-run")
@@ -81,15 +82,15 @@ class Deploys(ProjectCase):
                     call_command(command, skip_checks=skip_checks)
 
     def test_a_job_without_waiting_tasks_is_deleted_without_a_flag(self):
-        app = self.deploy(OLD, EDITION=2027)
+        app = self.deploy(OLD)
         self.start_worker()
         result = self.finished(app.remind.enqueue(1))
-        self.define(NEW, EDITION=2027)
+        self.define(NEW)
         self.assertNotIn("wait", manage("carillon_apply"))
         self.assertEqual(backend.get_result(result.id).return_value, 1)
 
     def test_tasks_follow_the_rename_of_their_job(self):
-        old = self.deploy(OLD, EDITION=2027)
+        old = self.deploy(OLD)
         cancelled = old.remind.enqueue(0)
         self.client.cancel(self.execution(cancelled).id)
         ids = self.enqueue_two(old)
@@ -98,7 +99,7 @@ class Deploys(ProjectCase):
         early = old.remind.enqueue(3)
         self.assertEqual(self.execution(early).job, f"{self.name}.app.send")
         self.assertEqual([old.remind.get_result(id).status for id in ids], ["READY"] * 2)
-        app = self.deploy(NEW, EDITION=2027)
+        app = self.deploy(NEW)
         self.assertEqual([app.send.get_result(id).status for id in ids], ["READY"] * 2)
         self.assertEqual(app.send.get_result(cancelled.id).status, "FAILED")
         self.assert_run(app, ids)
@@ -108,34 +109,88 @@ class Deploys(ProjectCase):
         for name in "unrelated", f"{self.name}.unrelated":
             self.assertRaises(TaskResultDoesNotExist, backend.get_result, self.begin(name))
 
-    def test_edition_2027_merges_a_dictionary_with_the_default_one(self):
+    def test_a_dictionary_is_merged_with_the_default_one(self):
         defaults = {"retry": {"retries": 9, "delay": 60}}
-        for edition, own, retries, delay in [
-            (None, {"delay": 5}, 0, 5),
-            (2027, {"delay": 5}, 9, 5),
-            (2027, {"retries": 1}, 1, 60),
-            (2027, {"retries": 1, "delay": None}, 1, 0),
+        for own, retries, delay in [
+            ({"delay": 5}, 9, 5),
+            ({"retries": 1}, 1, 60),
+            ({"retries": 1, "delay": None}, 1, 0),
         ]:
-            self.define(f"@job(retry={own})\n{OLD}", JOBS=defaults, EDITION=edition)
+            self.define(f"@job(retry={own})\n{OLD}", JOBS=defaults)
             [retry] = (one.job.retry for one in backend.jobs())
             self.assertEqual((retry.retries, retry.delay.seconds), (retries, delay))
 
-    @override_settings(TIME_ZONE="Asia/Tokyo")
-    def test_schedules_use_the_projects_time_zone_in_edition_2027(self):
-        for settings, options, own, zone in [
-            ({}, {}, {}, ""),
-            ({"EDITION": 2027}, {}, {}, "Asia/Tokyo"),
-            ({}, {"edition": 2027}, {}, "Asia/Tokyo"),
-            ({"EDITION": 2027}, {"timezone": "Europe/Rome"}, {}, "Europe/Rome"),
-            ({"JOBS": {"timezone": "Europe/Rome"}}, {}, {"timezone": "Asia/Dubai"}, "Asia/Dubai"),
-            ({}, {}, {"every": "1d"}, ""),
-            ({"EDITION": 2027}, {}, {"every": "1d"}, "Asia/Tokyo"),
-            ({"EDITION": 2027}, {}, {"every": "1mo"}, "Asia/Tokyo"),
+    def test_naming_the_only_edition_changes_nothing(self):
+        self.deploy(OLD)
+        for source, options in (OLD, {"EDITION": 2027}), (f"@job(edition=2027)\n{OLD}", {}):
+            self.define(source, **options)
+            self.assertIn("0 changed", manage("carillon_apply"))
+
+
+class TimeZones(ProjectCase):
+    def setUp(self):
+        super().setUp()
+        self.enterContext(override_settings(TIME_ZONE="Asia/Tokyo"))
+
+    def declare(self, own=None, options=None, **settings):
+        own = own or {"cron": "@yearly"}
+        self.define(f"@job(schedules={ {'s': own} }, **{options or {}})\n{TASK}", **settings)
+
+    def zone(self):
+        request = api.GetScheduleRequest(schedule=f"{self.name}.app.f/s")
+        return self.client.call(api.ScheduleService.GetSchedule, request).zone
+
+    def apply(self):
+        manage("carillon_apply")
+        return self.zone()
+
+    def store_without_zone(self, own=None):
+        """Starts a new project, whose schedule has the cluster's default zone."""
+        self.name += "x"
+        self.declare(own)
+        self.client.apply_jobs(backend.declared_jobs())
+        self.assertEqual(self.zone(), "UTC")
+
+    def test_a_schedule_uses_the_projects_zone_unless_the_code_names_one(self):
+        dubai, rome = {"cron": "@yearly", "timezone": "Asia/Dubai"}, {"timezone": "Europe/Rome"}
+        for own, options, defaults, zone in [
+            (None, {}, {}, "Asia/Tokyo"),
+            ({"every": "1d"}, {}, {}, "Asia/Tokyo"),
+            ({"every": "1mo"}, {}, {}, "Asia/Tokyo"),
+            (None, rome, {}, "Europe/Rome"),
+            (None, {}, rome, "Europe/Rome"),
+            (dubai, {}, rome, "Asia/Dubai"),
         ]:
-            timing = {} if "every" in own else {"cron": "@yearly"}
-            options = {"schedules": {"s": {**timing, **own}}, **options}
-            self.define(f"@job(**{options})\n@task\ndef f(): pass", **settings)
-            self.assertEqual("TIME_ZONE" in manage("carillon_apply"), not zone)
-            request = api.GetScheduleRequest(schedule=f"{self.name}.app.f/s")
-            found = self.client.call(api.ScheduleService.GetSchedule, request)
-            self.assertEqual(found.zone or "UTC", zone or "UTC")
+            self.name += "x"
+            self.declare(own, options, JOBS=defaults)
+            self.assertEqual(self.apply(), zone)
+
+    def test_a_stored_schedule_leaves_utc_only_if_the_code_says_so(self):
+        for own, zone in (None, "UTC"), (None, "Asia/Tokyo"), ({"every": "1d"}, "UTC"):
+            self.store_without_zone(own)
+            for flags in ["--dry-run"], []:
+                with self.assertRaisesRegex(CommandError, 'f/s would move.*timezone="UTC"'):
+                    manage("carillon_apply", *flags)
+            self.assertEqual(self.zone(), "UTC")
+            self.declare(own, {"timezone": zone})
+            self.assertEqual(self.apply(), zone)
+            self.declare(own)
+            self.assertEqual(self.apply(), "Asia/Tokyo")
+
+    def test_an_operators_zone_is_not_replaced_silently(self):
+        self.store_without_zone()
+        self.cluster.ctl("schedule", "update", f"{self.name}.app.f/s", "--zone", "Europe/Rome")
+        self.assertRaisesRegex(CommandError, "from Europe/Rome", self.apply)
+        self.assertEqual(self.zone(), "Europe/Rome")
+
+    def test_an_applied_schedule_follows_a_change_of_the_projects_zone(self):
+        for first in "UTC", "Etc/UTC":
+            self.store_without_zone()
+            for zone in first, "Europe/Rome", "UTC", "Asia/Dubai":
+                with override_settings(TIME_ZONE=zone):
+                    self.assertEqual(self.apply(), zone)
+
+    def test_an_interval_of_hours_can_become_a_cron_schedule(self):
+        self.store_without_zone({"every": "999h"})
+        self.declare()
+        self.assertEqual(self.apply(), "Asia/Tokyo")

@@ -143,27 +143,22 @@ class Errors(ProjectCase):
             result = self.finished(task.enqueue())
             self.assertEqual((result.status, result.attempts, seen[-1]), (status, 1, status), task)
 
-    def test_async_tasks_share_an_event_loop_in_the_edition(self):
-        app = self.deploy("""
+    def test_async_tasks_share_an_event_loop_unless_the_options_say_otherwise(self):
+        source = """
             import asyncio
             from carillon.django.models import UnsentTask
+            @task
             async def note():
                 calls.append(asyncio.get_running_loop())
                 return await UnsentTask.objects.acount() >= 0
-            @job(edition=2027)
-            @task
-            async def shared():
-                return await note()
-            @task
-            async def apart():
-                return await note()
-        """)
-        self.start_worker()
-        for task, loops in (app.shared, 1), (app.apart, 3):
-            app.calls.clear()
+        """
+        for options, loops in ({}, 1), ({"SHARE_LOOP": False}, 3):
+            app = self.deploy(source, **options)
+            self.start_worker()
             for _ in range(3):
-                self.assertTrue(self.finished(task.enqueue()).return_value)
+                self.assertTrue(self.finished(app.note.enqueue()).return_value)
             self.assertEqual(len(set(app.calls)), loops)
+            self.doCleanups(), self.setUp()
 
     def test_a_lone_surrogate_does_not_hide_the_error(self):
         app = self.deploy("@job(retries=0)\n@task\ndef work(): raise ValueError(chr(0xDC80))")
@@ -201,7 +196,7 @@ class Overruns(ProjectCase):
 
     def test_a_coroutine_that_blocks_beyond_its_timeout_is_not_repeated(self):
         app = self.deploy("""
-            @job(edition=2027, timeout=0.3, kill_grace=0.1, retries=1)
+            @job(timeout=0.3, kill_grace=0.1, retries=1)
             @task
             async def work():
                 calls.append(1)

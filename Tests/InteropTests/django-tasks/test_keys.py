@@ -21,6 +21,7 @@ import functools
 def wrap(function):
     return functools.wraps(function)(lambda *args, **kwargs: function(*args, **kwargs))
 """
+ONE_KEY = "deduplication_key=[]"
 #: A signature, a key, and groups of calls. Two calls have the same key if and only if they are in one group.
 KEYS = [
     ("a, b=2", "/args/0", [["7", "a=7", "'7', 3", "b=1, a=7"], ["8"], ["a=9"]]),
@@ -72,7 +73,7 @@ class Keys(ProjectCase):
         result = eval(f"{name}.enqueue({call})", vars(app))
         execution = self.execution(result)
         self.assertEqual(execution.fairness_key, execution.concurrency_key)
-        # Workers of release 0.5.0 accept exactly this form.
+        # The keys travel beside the payload, which stays as the caller has spelled it.
         sent = json.loads(json.dumps({"args": result.args, "kwargs": result.kwargs}))
         self.assertEqual(payload_of(execution), sent)
         return execution.concurrency_key
@@ -143,8 +144,7 @@ class Keys(ProjectCase):
             @task
             def f(a, b=5):
                 return a, b
-            """,
-            EDITION=2027,
+            """
         )
         self.assertEqual(backend.check(), [])
         for name in "xy":
@@ -157,31 +157,28 @@ class Keys(ProjectCase):
         self.assertEqual(self.finished(duplicate).return_value, ["x", 5])
 
     def test_the_checks_find_keys_that_do_not_work(self):
-        keep, edition = 'deduplication={"conflict": "keep"}', {"EDITION": 2027}
+        keep = 'deduplication={"conflict": "keep"}'
         daily = 'schedules={"s": {"cron": "@daily", "payload": {"args": [1]}}}'
         tenant = {"JOBS": {"fairness_pointer": "/kwargs/tenant"}}
         for options, function, settings, ids in [
-            ('concurrency_pointer="/account"', "def f(account)", {}, ["W001"]),
-            ('concurrency_pointer="/account"', "def f(account)", edition, ["E003"]),
-            ('concurrency_pointer="/kwargs/b"', "@wrap\ndef f(a)", edition, ["W001"]),
-            ('concurrency_pointer="/args/1"', "def f(a, *, b)", {}, ["W001"]),
-            ('concurrency_pointer="/args"', "def f(a)", {}, ["W001"]),
-            ('fairness_pointer="/kwargs/a"', "def f(a, /)", {}, ["W001"]),
-            ('rate={"permits": 1, "key_pointer": "/args/00"}', "def f(a)", {}, ["W001"]),
+            ('concurrency_pointer="/account"', "def f(account)", {}, ["E003"]),
+            ('concurrency_pointer="/kwargs/b"', "@wrap\ndef f(a)", {}, ["W001"]),
+            ('concurrency_pointer="/args/1"', "def f(a, *, b)", {}, ["E003"]),
+            ('concurrency_pointer="/args"', "def f(a)", {}, ["E003"]),
+            ('fairness_pointer="/kwargs/a"', "def f(a, /)", {}, ["E003"]),
+            ('rate={"permits": 1, "key_pointer": "/args/00"}', "def f(a)", {}, ["E003"]),
             ('deduplication={"key_pointer": "/args"}', "def f(a)", {}, []),
             ('concurrency_key="b"', "def f(a)", {}, ["E002"]),
-            ('deduplication_key="b"', "@wrap\ndef f(a, b)", edition, ["W004"]),
+            ('deduplication_key="b"', "@wrap\ndef f(a, b)", {}, ["W004"]),
             ('concurrency_key=["b", "c"]', "@wrap\ndef f(a, b, *, c)", {}, ["W004"]),
             ('deduplication_key="c"', "@wrap\ndef f(a, b, *, c)", {}, []),
             ('deduplication_key="*"', "@wrap\ndef f(a, b)", {}, []),
-            (keep, "def f(a)", {}, ["W002"]),
             (keep, "def f()", {}, []),
-            (keep, "def f(a)", edition, []),
-            (f"{keep}, edition=2027", "def f(a)", {}, []),
+            (keep, "def f(a)", {}, []),
             (f"{keep}, deduplication_key=[]", "def f(a)", {}, []),
             (f'{daily}, concurrency_key="a"', "def f(a)", {}, []),
             (f'{daily}, concurrency_key="a"', "@wrap\ndef f(a)", {}, ["W003"]),
-            ("", "def f(a)", tenant, ["W001"]),
+            ("", "def f(a)", tenant, ["E003"]),
             ("", "def g(tenant): pass\n@task\ndef f(a)", tenant, []),
         ]:
             with self.subTest(options=options, function=function, settings=settings):
@@ -216,17 +213,15 @@ class Deduplication(ProjectCase):
         one, two, pdf = [1, "csv"], [2, "csv"], [1, "pdf"]
         keep, replace, no = {"conflict": "keep"}, {"conflict": "replace"}, Deduplicated
         cases = [
-            (keep, "", {}, [one, no, one, no]),
-            (keep, "", {"EDITION": 2027}, [one, two, one, pdf]),
-            (keep, "edition=0", {"EDITION": 2027}, [one, no, one, no]),
-            (keep, "deduplication_key=[]", {"EDITION": 2027}, [one, no, one, no]),
-            (None, "deduplication_key='*'", {}, [one, two, one, pdf]),
-            ({"key_pointer": "/args/0"}, "", {}, [one, two, one, no]),
-            (replace, "deduplication_key='account'", {}, [no, two, no, pdf]),
+            (keep, "", [one, two, one, pdf]),
+            (keep, ONE_KEY, [one, no, one, no]),
+            (None, "deduplication_key='*'", [one, two, one, pdf]),
+            ({"key_pointer": "/args/0"}, "", [one, two, one, no]),
+            (replace, "deduplication_key='account'", [no, two, no, pdf]),
         ]
-        for rule, options, settings, outcomes in cases:
-            with self.subTest(rule=rule, options=options, settings=settings):
-                app = self.export(rule, options, **settings)
+        for rule, options, outcomes in cases:
+            with self.subTest(rule=rule, options=options):
+                app = self.export(rule, options)
                 calls = (
                     ([1], {}),
                     ([2], {}),
@@ -241,22 +236,21 @@ class Deduplication(ProjectCase):
                 self.assertEqual(app.export.get_result(results[1].id).args, [2])
                 self.doCleanups(), self.setUp()
 
-    def test_a_default_is_a_key_only_with_an_edition_or_a_named_parameter(self):
+    def test_a_parameters_default_is_a_key(self):
         by_name, by_index = {"key_pointer": "/kwargs/format"}, {"key_pointer": "/args/1"}
         rate = 'rate={"permits": 9, "key_pointer": "/kwargs/format"}'
-        for rule, options, accounts in [
-            (by_name, "", [1, 2, 3]),
-            (by_index, "", [1, 2, 3]),
-            (by_name, rate, [1, 2, 3]),
-            (by_name, "edition=2027", [1]),
-            (None, "deduplication_key='format'", [1]),
+        for rule, options in [
+            (by_name, ""),
+            (by_index, ""),
+            (by_name, rate),
+            (None, "deduplication_key='format'"),
         ]:
             with self.subTest(rule=rule, options=options):
                 self.name += "x"
                 export = self.export(rule, options).export
                 export.enqueue(1), export.enqueue(2)
                 export.enqueue(3, format="csv"), export.enqueue(4, "csv")
-                self.assertEqual([args[0] for args in self.waiting()], accounts)
+                self.assertEqual([args[0] for args in self.waiting()], [1])
 
     def test_an_argument_from_a_decorator_does_not_make_calls_duplicates(self):
         for key, calls, count in [
@@ -296,7 +290,7 @@ class Deduplication(ProjectCase):
                 for first, second in (1, 7), (7, 1), (0, 1), (1, 0), (1, -1), (1, 1), (0, -1):
                     with self.subTest(rule=rule, key=key, days=(first, second)):
                         self.name = f"{self.name.partition('-')[0]}-{rule}{len(key)}{first}{second}"
-                        options = f"deduplication_key={key}, edition=2027"
+                        options = f"deduplication_key={key}"
                         app = self.export({"conflict": rule, **window}, options)
                         for name, days in ("old", first), ("new", second):
                             run_after = now + timedelta(days) if days else None
@@ -307,12 +301,6 @@ class Deduplication(ProjectCase):
                         elif first == expected["new"]:
                             del expected["new"]
                         self.assertEqual(self.starts(now), expected)
-
-    def test_without_an_edition_a_delay_still_merges_calls(self):
-        now, export = timezone.now(), self.export({"conflict": "keep"}).export
-        for name, days in ("old", 1), ("new", 2):
-            export.using(run_after=now + timedelta(days)).enqueue(1, name)
-        self.assertEqual(self.starts(now), {"old": 1})
 
     def test_a_running_task_drops_only_an_immediate_replacement(self):
         app = self.deploy("""
@@ -336,7 +324,7 @@ class Deduplication(ProjectCase):
         self.assertEqual(app.calls, ["running", "now"])
 
     def test_a_worker_removes_the_delay_that_a_dead_sender_has_left(self):
-        now, export = timezone.now(), self.export({"conflict": "replace"}).export
+        now, export = timezone.now(), self.export({"conflict": "replace"}, ONE_KEY).export
         export.using(run_after=now + timedelta(1)).enqueue(1, "old")
         with mock.patch.object(backend.outbox, "_start_now", side_effect=SystemExit):
             self.assertRaises(SystemExit, export.enqueue, 1, "new")
@@ -344,7 +332,7 @@ class Deduplication(ProjectCase):
         self.assertEqual(self.starts(now), {"new": 0})
 
     def test_a_final_status_of_a_duplicate_never_changes(self):
-        app = self.export({"conflict": "replace"})
+        app = self.export({"conflict": "replace"}, ONE_KEY)
         first, _ = app.export.enqueue(1), app.export.enqueue(2)
         self.assertEqual(app.export.get_result(first.id).status, "READY")
         app.export.enqueue(1)
@@ -355,11 +343,11 @@ class Deduplication(ProjectCase):
         self.assertEqual(self.outcome(first), [1, "csv"])
 
     def test_a_duplicate_that_an_earlier_release_recorded_shares_only_a_result_with_its_key(self):
-        for rule, outcome in (
-            ({"conflict": "keep"}, Deduplicated),
-            ({"key_pointer": "/args/0"}, [1, "csv"]),
+        for rule, options, outcome in (
+            ({"conflict": "keep"}, ONE_KEY, Deduplicated),
+            ({"key_pointer": "/args/0"}, "", [1, "csv"]),
         ):
-            app = self.export(rule)
+            app = self.export(rule, options)
             _, second = app.export.enqueue(1), app.export.enqueue(1)
             DeduplicatedTask.objects.filter(id=second.id).update(payload=None, was_dropped=None)
             self.start_worker()
@@ -388,7 +376,7 @@ class Deduplication(ProjectCase):
         self.assertEqual(app.export.get_result(old.id).args, [1, "old"])
 
     def test_the_task_of_a_dead_sender_does_not_replace_a_later_one(self):
-        app = self.export({"conflict": "debounce", "window": 3600})
+        app = self.export({"conflict": "debounce", "window": 3600}, ONE_KEY)
         with crashing_sender():
             app.export.enqueue(1)
         app.export.enqueue(2)
@@ -396,7 +384,7 @@ class Deduplication(ProjectCase):
         self.assertEqual(self.waiting(), [[2]])
 
     def test_a_task_does_not_overtake_one_that_a_worker_is_sending(self):
-        app = self.export({"conflict": "debounce", "window": 3600})
+        app = self.export({"conflict": "debounce", "window": 3600}, ONE_KEY)
         with crashing_sender():
             app.export.enqueue(1)
         backend.outbox.rows.update(error="an earlier try has failed")

@@ -3,7 +3,6 @@
 import signal
 import subprocess
 import sys
-import zipfile
 
 from django_case import Case
 from library_case import run
@@ -107,19 +106,3 @@ class Worker(Case):
         eventually("the loss", lambda: self.count("FAILED"), 60)
         text = self.script(f"print(*[one.traceback for one in work.get_result('{id}').errors])")
         self.assertRegex(text, f"^attempt 1 was lost with its worker .*-{worker.pid}")
-
-    def test_release_0_5_0_and_this_one_send_and_run_each_others_tasks(self):
-        with zipfile.ZipFile(ROOT / "Tests/ReleaseTests/5fb6ca8/client/library.zip") as archive:
-            archive.extractall(self.folder / "released")
-        released = {"PYTHONPATH": str(self.folder / "released")}
-        # The job does not exist yet, so the first task stays in the database.
-        self.script("manage('migrate'); work.enqueue(name='old')", **released)
-        self.script("manage('migrate'); manage('carillon_apply'); work.enqueue(name='new')")
-        self.script(
-            f"{END_BACKOFF}; manage('carillon_worker', '--burst'); work.enqueue(name='last')"
-        )
-        self.env |= released
-        self.start()
-        eventually("all tasks", lambda: self.count("COMPLETED") == 3, 60)
-        found = (self.client.execution(one.id) for one in self.client.executions(job=self.job))
-        self.assertEqual({one.concurrency_key for one in found}, {"old", "new", "last"})

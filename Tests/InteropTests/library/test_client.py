@@ -89,10 +89,6 @@ class Calls(Case):
             self.assertRaises(
                 carillon.Error, send, "sorted", [{"b": 1, 2: 3}], idempotency_key="new"
             )
-        unsorted = api.EnqueueRequest(job="sorted", payload=b'{"b":1,"a":2}')
-        old = self.client.call(api.ExecutionService.Enqueue, unsorted, idempotency_key="old")
-        again = self.client.enqueue("sorted", {"b": 1, "a": 2}, idempotency_key="old")
-        self.assertEqual(again, old.execution)
 
     def test_an_id_can_be_an_idempotency_key(self):
         self.client.ensure_job("keyed")

@@ -91,7 +91,7 @@ class Loops(ConsumerCase):
         first = next(loop)
         self.assertEqual(eventually("a redelivery", self.rest), [(0, first.count + 1)])
 
-    def test_a_cluster_without_the_method_causes_only_a_warning(self):
+    def test_a_failure_to_hand_back_deliveries_causes_only_a_warning(self):
         self.fill(0, 1)
         unknown = replace(_deliveries.RELEASE, path="/carillon.v1.ConsumerService/Unknown")
         with (
@@ -99,7 +99,7 @@ class Loops(ConsumerCase):
             self.assertLogs("carillon") as logs,
         ):
             next(self.client.consume(self.name, prefetch=2))
-            eventually("a warning", lambda: "release 0.4.0" in str(logs.output))
+            eventually("a warning", lambda: "cannot hand back the deliveries" in str(logs.output))
 
     def test_an_idle_loop_can_be_stopped_even_in_an_outage(self):
         self.fill()

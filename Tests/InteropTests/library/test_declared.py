@@ -4,7 +4,6 @@ import sys
 
 from library_case import Case, guide, run
 
-import carillon
 from carillon import api
 
 
@@ -44,19 +43,12 @@ class Declared(Case):
         job = self.client.apply_job("kept", replace=True)
         self.assertEqual((job.concurrency.limit, job.notify.to), (0, []))
 
-    def test_an_edition_and_its_keys_leave_with_the_code(self):
-        jobs = carillon.Jobs("editions", edition=2027)
-        jobs.job("modern")(print)
-        jobs.job("classic", edition=0)(print)
-        self.assertEqual([one.after.edition for one in self.client.apply_jobs(jobs)], [2027, 0])
-        for options in {}, {"replace": True}:
-            self.client.apply_job("keys", command="x", edition=2027, stop_on_error=False)
-            job = self.client.apply_job("keys", command="x", **options)
-            self.assertFalse(job.HasField("edition") or job.HasField("stop_on_error"))
-        self.ctl("job update keys --edition 2027")
-        self.assertEqual(self.client.apply_job("keys", command="y").edition, 2027)
+    def test_ensure_job_does_not_count_the_edition_as_a_difference(self):
+        self.client.ensure_job("ensured")
+        with self.assertNoLogs("carillon"):
+            self.client.ensure_job("ensured", edition=2027)
 
-    def test_apply_job_names_the_options_that_it_keeps_from_an_earlier_library(self):
+    def test_apply_job_names_the_options_that_it_keeps_from_a_job_without_a_record(self):
         old = api.Job(name="earlier", handler="earlier", schedule="@yearly")
         self.client.call(api.JobService.ApplyJobs, api.ApplyJobsRequest(jobs=[old]))
         with self.assertLogs("carillon") as logs:

@@ -68,11 +68,43 @@ class Sets(DeployCase):
         self.assertEqual((self.job("mixed").placement.required, self.schedules("mixed")), ("", {}))
 
     @for_both
-    def test_an_edition_covers_the_set(self, library, name):
-        names = {name: {}, f"{name}-classic": {"edition": "none"}}
-        for options, editions in ({"edition": 2027}, [2027, 0]), ({}, [0, 0]):
-            library.apply_jobs(name, names, options)
-            self.assertEqual([self.job(one).edition for one in names], editions)
+    def test_naming_the_only_edition_changes_nothing(self, library, name):
+        library.apply_jobs(name, {name: {}}, {})
+        for own, shared in ({}, {"edition": 2027}), ({"edition": 2027}, {}), ({}, {}):
+            self.assertEqual(library.apply_jobs(name, {name: own}, shared), {name: "UNCHANGED"})
+
+    @for_both
+    def test_a_removed_option_is_rejected_with_its_replacement(self, library, name):
+        step = {"name": "a", "job": name, "retry_scope": "commands"}
+        for is_fake in False, True:
+            if is_fake:
+                library.fake(name, {name: {}})
+            for options, advice in [
+                ({"edition": "none"}, "use 2027, or omit"),
+                ({"edition": 0}, "use 2027, or omit"),
+                ({"edition": 2028}, "use 2027, or omit"),
+                ({"repeat_on_change": False}, "on the steps"),
+                ({"inherit_values": False}, "a step's `inputs`"),
+                ({"strict_outputs": True}, "a step's `inputs`"),
+                ({"cleanup_scope": "needs"}, "undoes: none"),
+                ({"interruption_uses_retry": True}, "onLost: fail"),
+                ({"exact_integers": False}, r"Number\(\)"),
+                ({"steps": [step]}, r"steps.*retry_?[sS]cope.*the sub-flow's own steps"),
+            ]:
+                self.assertRaisesRegex(Refused, advice, library.apply_job, name, options)
+        self.assertRaises(carillon.NotFound, self.job, name)
+
+    @for_both
+    def test_options_that_change_a_default_leave_with_the_code(self, library, name):
+        step = {"name": "a", "command": "x"}
+        for replace in False, True:
+            own = {"steps": [step | {"spread": True}], "stop_on_error": False}
+            library.apply_job(name, own)
+            job = self.job(name)
+            self.assertTrue(job.HasField("stop_on_error") and job.steps[0].spread)
+            library.apply_job(name, {"steps": [step], "replace": replace})
+            job = self.job(name)
+            self.assertFalse(job.HasField("stop_on_error") or job.steps[0].HasField("spread"))
 
     @for_both
     def test_approvers_leave_with_the_code(self, library, name):
@@ -87,7 +119,7 @@ class Sets(DeployCase):
         self.assertEqual(list(self.schedules(name)), ["new"])
 
     @for_both
-    def test_a_concurrent_edit_is_kept_or_reported(self, library, owner):
+    def test_a_concurrent_edit_is_kept(self, library, owner):
         for name, apply in {
             owner: lambda **fields: library.apply_job(owner, fields),
             f"{owner}-set": lambda **fields: library.apply_jobs(
@@ -108,7 +140,15 @@ class Sets(DeployCase):
             self.assertEqual(crons, {"default": "@monthly", "extra": "@yearly"})
             self.interfere(library, [limit + "3"], [limit + "4"])
             apply(retries=3)
-            self.assertIn("the edit may be lost", library.warnings()[0])
+            job = self.job(name)
+            self.assertEqual((job.retry.retries, job.concurrency.limit), (3, 4))
+
+    @for_both
+    def test_a_job_that_appears_during_an_apply_keeps_its_options(self, library, name):
+        self.interfere(library, [f"job create {name} --handler {name} --concurrency 2"])
+        library.apply_job(name, {"retries": 1})
+        job = self.job(name)
+        self.assertEqual((job.retry.retries, job.concurrency.limit), (1, 2))
 
     @for_both
     def test_a_mistake_changes_nothing(self, library, name):
@@ -133,7 +173,7 @@ class WaitingWork(DeployCase):
         waiting = self.client.enqueue(f"{name}-old", 7)
         self.ctl(f"job rename {name}-old {name}")
         new = {name: {"config": {"n": 2}, "timeout": "1h"}}
-        self.assertEqual(library.apply_jobs(name, new, {"edition": 2027}), {name: "UPDATED"})
+        self.assertEqual(library.apply_jobs(name, new, {}), {name: "UPDATED"})
         self.assertEqual(library.work(name, {}), [[7, {"n": 2}]])
         ended = self.client.execution(waiting)
         self.assertEqual(
@@ -152,30 +192,30 @@ class WaitingWork(DeployCase):
         self.assertEqual(len(self.ctl("execution list --job send-mail -o name").split()), 1)
 
     @for_both
-    def test_a_prune_warns(self, library, name):
+    def test_a_prune_with_orphan_warns(self, library, name):
         gone = f"{name}-gone"
         library.apply_jobs(name, {name: {}, gone: {}}, {})
         self.client.enqueue_many(gone, [1, 2])
-        self.assertEqual(library.apply_jobs(name, {name: {}}, {})[gone], "DELETED")
+        self.assertEqual(library.apply_jobs(name, {name: {}}, {"orphan": True})[gone], "DELETED")
         self.assertIn(f"'{gone}' has 2 waiting executions", "".join(library.warnings()))
         # Rolling the deploy back restores the job with its work.
         self.assertEqual(library.apply_jobs(name, {name: {}, gone: {}}, {})[gone], "CREATED")
         self.assertCountEqual(library.work(gone, {}), [[1, {}], [2, {}]])
 
     @for_both
-    def test_a_prune_needs_orphan_in_2027(self, library, name):
-        gone, edition = f"{name}-gone", {"edition": 2027}
-        library.apply_jobs(name, {name: {}, gone: {}}, edition)
+    def test_a_prune_needs_orphan(self, library, name):
+        gone = f"{name}-gone"
+        library.apply_jobs(name, {name: {}, gone: {}}, {})
         self.addCleanup(self.client.cancel, self.client.enqueue(gone))
         new = {name: {"retries": 7}}
-        for options in edition, edition | {"dry_run": True}:
+        for options in {}, {"dry_run": True}:
             with self.assertRaisesRegex(
                 Refused, f"'{gone}' has 1 .*job rename.*pass orphan"
             ) as caught:
                 library.apply_jobs(name, new, options)
             self.assertEqual(caught.exception.reason, "JOB_HAS_LIVE_EXECUTIONS")
         self.assertEqual(self.job(name).retry.retries, 3)
-        changes = library.apply_jobs(name, new, edition | {"orphan": True})
+        changes = library.apply_jobs(name, new, {"orphan": True})
         self.assertEqual(changes, {name: "UPDATED", gone: "DELETED"})
         self.assertIn("has 1 waiting execution", "".join(library.warnings()))
 
@@ -210,7 +250,7 @@ class Consumers(DeployCase):
         self.assertEqual((found.mode, found.filter), (found.KEYED, api.EventFilter()))
 
     @for_both
-    def test_an_earlier_librarys_consumer_keeps_its_settings(self, library, name):
+    def test_a_consumer_without_a_record_keeps_its_settings(self, library, name):
         for suffix, settings, kept in [
             ("-plain", {}, None),
             ("-edited", {"mode": "STRICT", "max_deliveries": 50}, "(max_deliveries, mode)"),

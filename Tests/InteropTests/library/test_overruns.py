@@ -30,7 +30,7 @@ class Script:
         lease = api.Lease(token=1, grant=1, logs={"limit_bytes": 1024, "overflow": "FAIL"})
         lease.timeout.seconds, lease.kill_grace.seconds = 20, 2
         lease.progress_timeout.seconds = 5 * ("quiet" in events)
-        if "old" not in events:
+        if "strict" not in events:
             lease.max_overrun.seconds = 30
         self.receive(lease=lease)
         self.attempt = self.session.attempts[1]
@@ -39,7 +39,7 @@ class Script:
             while word.isdigit() and self.now < int(word):
                 self.exchange()
                 self.now += 1
-            if not word.isdigit() and word not in ("old", "quiet"):
+            if not word.isdigit() and word not in ("strict", "quiet"):
                 self.session.tick(self.now)
                 self.happen(word)
 
@@ -80,9 +80,7 @@ class Script:
             for request in requests:
                 kind = request.WhichOneof("message")
                 if kind == "beat":
-                    self.receive(
-                        beat={"confirmed_sequence": request.sequence, "machine_version": 12}
-                    )
+                    self.receive(beat={"confirmed_sequence": request.sequence})
                 elif kind == "credit":
                     is_free = request.credit.count > 0
                 else:

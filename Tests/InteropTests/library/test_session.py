@@ -172,19 +172,16 @@ class Protocol(unittest.TestCase):
         self.assertEqual(self.sent("fail")[0].fail.snooze.seconds, 7)
 
     def test_a_waiting_completion_ends_before_its_handler_could_run_again(self):
-        for version, happen, expected in [
-            (11, lambda: None, []),
-            (0, lambda: None, [("QUEUE_FULL", True)]),
-            (11, lambda: self.session.stop(3.5, 0), [("QUEUE_FULL", True)]),
+        for happen, expected in [
+            (lambda: None, []),
+            (lambda: self.session.stop(3.5, 0), [("QUEUE_FULL", True)]),
             (
-                11,
                 lambda: self.receive(cancel={"token": 1, "reason": "timeout"}),
                 [("QUEUE_FULL", True)],
             ),
-            (11, lambda: self.receive(cancel={"token": 1}), [("CANCELLED", False)]),
+            (lambda: self.receive(cancel={"token": 1}), [("CANCELLED", False)]),
         ]:
             self.setUp()
-            self.receive(beat={"machine_version": version})
             self.complete(self.grant(timeout={"seconds": 4}))
             for now in 0, 3:
                 self.at(now)

@@ -58,7 +58,7 @@ JOBS = [
     ("--pool spelt=2 --index-label a=/b", {"pools": "spelt=2", "indexed_labels": ["a=/b"]}),
     ("--pool spelt --index-label a", {"pools": ["spelt"], "indexed_labels": "a"}),
     ("--child-policy fail-parent --edition 2027", {"child_policy": "fail-parent", "edition": "2027"}),
-    ("--edition none --on-lost fail", {"edition": "none", "retry": {"on_lost": "fail"}}),
+    ("--on-lost fail", {"retry": {"on_lost": "fail"}}),
     *(
         ({"steps": steps}, {"steps": steps})
         for undoes in ("all", "none", ["a"])
@@ -89,7 +89,7 @@ MISTAKES = [
     ("--secret", "secrets", ["a=", "=A", "a=fd:x", "a=pipe:A"], "smtp=VARIABLE"),
     ("--pool", "pools", ["spelt=0", "=1"], "database=2"),
     ("--index-label", "indexed_labels", ["a=b"], "customer=/order"),
-    ("--edition", "edition", ["newest"], "2027"),
+    ("--edition", "edition", ["newest", "none"], "2027"),
     ("--on-duplicate", "deduplication", ["drop"], "debounce"),
     ("--every", "every", ["300", "0s", "500ms", "1d2h", "0d", 0, 1.5, "often"], "1h30m"),
     ("--at", "at", ["2040-02-30T00:00Z", "2040-01-01T24:00Z", "soon"], "T02:30:00"),

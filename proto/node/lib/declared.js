@@ -8,6 +8,7 @@ const querystring = require("node:querystring");
 const { decode } = require("./protobuf/decode");
 const { encode } = require("./protobuf/encode");
 const { fieldsOf } = require("./protobuf/fields");
+const { invalid } = require("./protobuf/options");
 const { snakeCase } = require("./text");
 
 /** @typedef {"Job" | "Schedule" | "Consumer"} Type */
@@ -18,7 +19,7 @@ const GROUPS = `RetryPolicy Timeouts Concurrency ResourceLimits LogPolicy Retent
   EventFilter`.split(/\s+/);
 /** Neither recorded nor copied from the cluster, which itself keeps a job disabled if an operator has disabled it. */
 const NOT_KEPT = {
-  Job: ["name", "enabled", "handler", "command", "steps"],
+  Job: ["name", "enabled", "handler", "command", "steps", "edition"],
   Schedule: ["name", "job", "enabled"],
   Consumer: ["name", "filter", "filter.names", "start_offset", "start_time"],
 };
@@ -37,6 +38,8 @@ const exact = (type, options) => decode(type, encode(type, options), "exact");
  * @param {string} name @param {api.JobInput} options @returns {api.Job}
  */
 function definition(name, options) {
+  const { edition } = options;
+  if (String(edition ?? 2027) !== "2027") throw invalid("edition", edition, "2027, or omit the option");
   const job = exact("Job", { ...options, name });
   if (!job.command && job.steps.length === 0) job.handler ||= job.name;
   return job.schedule === "@reboot" ? { ...job, schedule: "", atBoot: true } : job;
@@ -127,22 +130,6 @@ function merged(type, wanted, found, warn) {
   return merged(type, wanted, undefined, warn);
 }
 
-/** Whether a message sets `first` or a later field. @param {string} type @param {any} message @param {string} first */
-const setsFieldsFrom = (type, message, first) =>
-  setFields(type, message).some(({ number }) => number >= Number(fieldsOf(type).byName.get(first)?.number));
-
-/** @param {api.Job} wanted @param {api.Job | undefined} found @param {(text: string) => void} warn */
-function mergedJob(wanted, found, warn, replace = false) {
-  // Unless a request names an edition, the cluster keeps the fields that came with editions.
-  const hasNewerFields =
-    setsFieldsFrom("Job", found ?? {}, "edition") ||
-    setsFieldsFrom("Timeouts", found?.timeouts ?? {}, "maxOverrun") ||
-    setsFieldsFrom("Approval", found?.approval ?? {}, "approvers") ||
-    found?.steps.some((step) => setsFieldsFrom("FlowStep", step, "spread"));
-  const job = merged("Job", wanted, replace ? undefined : found, warn);
-  return hasNewerFields ? { ...job, edition: job.edition ?? 0 } : job;
-}
-
 /**
  * Returns the declared schedules of `job`, followed by those that operators have added.
  * @param {api.Schedule[]} wanted @param {api.Schedule[]} found @param {api.Job | undefined} job
@@ -157,16 +144,6 @@ function mergedSchedules(wanted, found, job, warn) {
   return [...declared, ...[...others.values()].filter((one) => !hasRecord(one))];
 }
 
-/** Converts a version, which spells out the default backoff. @param {api.JobRevision} version */
-function asRead({ job, schedules }) {
-  const read = /** @type {api.Job} */ ({ ...job });
-  const { backoff, delay, maxDelay, jitterPercent, ...rest } = /** @type {api.RetryPolicy} */ (read.retry ?? {});
-  if (backoff === "EXPONENTIAL" && delay === 1 && maxDelay === 300 && jitterPercent === 20) {
-    read.retry = { ...rest, backoff: "BACKOFF_UNSPECIFIED", jitterPercent: 0 };
-  }
-  return { job: read, schedules: schedules.map((one) => ({ ...one, job: read.name })) };
-}
-
 /** Returns the settings of a consumer that the code does not set. @param {api.Consumer} wanted @param {any} found */
 function keptSettings(wanted, found) {
   const [declared, fields] = [optionsOf("Consumer", wanted), fieldsOf("Consumer").byName];
@@ -178,13 +155,11 @@ function keptSettings(wanted, found) {
 }
 
 module.exports = {
-  asRead,
   definition,
   exact,
   hasRecord,
   keptSettings,
   merged,
-  mergedJob,
   mergedSchedules,
   withoutRecord,
 };

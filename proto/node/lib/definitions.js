@@ -2,11 +2,11 @@
 // The methods of the client that create and update jobs and consumers. index.d.ts describes them.
 /** @import * as api from "../api" */
 /** @import { ApplyJobsOptions, ConsumerOptions } from ".." */
-/** @import { Declaration, Jobs } from "../jobs" */
+/** @import { Jobs } from "../jobs" */
 /** @import { CarillonError } from "./errors" */
 const declared = require("./declared");
 
-/** How often a consumer is read again because somebody has changed it in the meantime. */
+/** How often a job or a consumer is read again because somebody has changed it in the meantime. */
 const MAX_CONFLICTS = 20;
 
 /**
@@ -39,64 +39,52 @@ async function schedulesOf({ read }, job) {
   return found;
 }
 
-/** @param {Cluster} cluster @param {api.ApplyJobsResponse_Item} item */
-function warnOfLostEdit({ warn }, { job, after }) {
-  const advice = `compare its versions ${Number(after?.version) - 1} and ${after?.version}`;
-  warn(`job '${job}' was edited while it was being applied, and the edit may be lost: ${advice}`);
+/**
+ * Starts again if somebody has changed a job between the read and the write.
+ * @template T @param {() => Promise<T>} readAndWrite
+ */
+async function untilStored(readAndWrite) {
+  for (let conflicts = 0; conflicts < MAX_CONFLICTS; conflicts += 1) {
+    const response = await readAndWrite().catch(ignore("ABORTED"));
+    if (response) return response;
+  }
+  return readAndWrite();
 }
 
 /** @param {Cluster} cluster @param {string} name @param {api.JobInput & { replace?: boolean }} options */
 async function applyJob(cluster, name, { replace, ...options }) {
   const wanted = declared.definition(name, options);
-  let found = await findJob(cluster, wanted.name);
-  let version = found?.version;
-  // Release 0.5.0 takes no expected version, so an edit that came after the read is merged in afterwards.
-  for (let isRepair = false; ; isRepair = true) {
-    const jobs = [declared.mergedJob(wanted, found, cluster.warn, replace)];
-    const [item] = (await cluster.call("ApplyJobs", { jobs })).items;
-    const job = /** @type {api.Job} */ (item.after);
-    job.warnings.forEach(cluster.warn);
-    const hasOverwritten = !replace && item.change === "UPDATED" && item.before?.version !== version;
-    if (hasOverwritten && isRepair) warnOfLostEdit(cluster, item);
-    if (!hasOverwritten || isRepair) return declared.withoutRecord(job);
-    [found, version] = [item.before, job.version];
-  }
+  const { items } = await untilStored(async () => {
+    const found = replace ? undefined : await findJob(cluster, wanted.name);
+    const jobs = [declared.merged("Job", wanted, found, cluster.warn)];
+    return cluster.call("ApplyJobs", { jobs, expectedVersions: replace ? [] : [found?.version ?? 0] });
+  });
+  const job = /** @type {api.Job} */ (items[0].after);
+  job.warnings.forEach(cluster.warn);
+  return declared.withoutRecord(job);
 }
 
 /** @param {Cluster} cluster @param {string} name @param {api.JobInput} options */
 async function ensureJob({ call, warn }, name, options) {
-  const job = declared.mergedJob(declared.definition(name, options), undefined, warn);
+  const job = declared.merged("Job", declared.definition(name, options), undefined, warn);
   const created = await call("CreateJob", { job }).catch(ignore("ALREADY_EXISTS"));
   return declared.withoutRecord(created ?? (await call("GetJob", { job: name })));
 }
 
-/** @param {Cluster} cluster @param {Declaration} one @param {{ job?: api.Job, schedules: api.Schedule[] }} found */
-function unit({ warn }, one, { job, schedules }) {
-  // These two fields only repeat the schedule named `default`.
-  const found = job?.schedule ? { ...job, schedule: "", zone: "" } : job;
-  return {
-    job: declared.mergedJob(one.job, found, warn),
-    schedules: declared.mergedSchedules(one.schedules, schedules, found, warn),
-  };
-}
-
-/** @param {api.ApplyJobsResponse_Item} item @param {number} readVersion */
-const hasOverwritten = ({ change, after }, readVersion) =>
-  change === "UPDATED" && Number(after?.version) > readVersion + 1;
-
-/**
- * Applies a job again, merged with the version that somebody stored between the read and the write.
- * @param {Cluster} cluster @param {string} owner @param {Declaration} one @param {api.ApplyJobsResponse_Item} item
- * @returns {Promise<boolean>} Whether the edit is in effect again.
- */
-async function restoreEdit(cluster, owner, one, item) {
-  const version = Number(item.after?.version);
-  const edit = await cluster.read("GetJobVersion", { job: item.job, version: version - 1 });
-  if (!edit.schedulesRecorded) return false;
-  const { job, schedules } = unit(cluster, one, declared.asRead(edit));
-  const [again] = (await cluster.call("ApplyJobs", { owner, withSchedules: true, jobs: [job], schedules })).items;
-  item.after = again.after;
-  return !hasOverwritten(again, version);
+/** Returns the declared jobs with what operators have added. @param {Cluster} cluster @param {Jobs<any>} all */
+async function mergedSet(cluster, all) {
+  /** @type {{ jobs: api.JobInput[], schedules: api.ScheduleInput[], expectedVersions: number[] }} */
+  const set = { jobs: [], schedules: [], expectedVersions: [] };
+  for (const one of all) {
+    const job = await findJob(cluster, one.job.name);
+    const schedules = job ? await schedulesOf(cluster, job.name) : [];
+    // These two fields only repeat the schedule named `default`.
+    const found = job?.schedule ? { ...job, schedule: "", zone: "" } : job;
+    set.jobs.push(declared.merged("Job", one.job, found, cluster.warn));
+    set.schedules.push(...declared.mergedSchedules(one.schedules, schedules, found, cluster.warn));
+    set.expectedVersions.push(job?.version ?? 0);
+  }
+  return set;
 }
 
 /**
@@ -110,8 +98,6 @@ function explain(error, { jobs = [], schedules = [] }) {
     const subject = list === "jobs" ? `job ${job.name}` : `schedule ${schedule.job}/${schedule.name}`;
     const start = error.message.startsWith(`${place}.`) ? place.length + 1 : 0;
     error.message = `${subject}: ${error.message.slice(start)}`;
-  } else if (error.code === "UNIMPLEMENTED") {
-    error.message += " (applyJobs requires release 0.5.0 or later on all nodes)";
   }
   if (error.reason === "JOB_HAS_LIVE_EXECUTIONS") {
     error.message =
@@ -125,34 +111,17 @@ function explain(error, { jobs = [], schedules = [] }) {
 async function applyJobs(cluster, jobs, { prune = true, dryRun = false, orphan = false }) {
   if (typeof jobs?.owner !== "string") throw new TypeError('applyJobs takes a set of jobs: use new Jobs("NAME")');
   if (typeof orphan !== "boolean") throw new TypeError("invalid orphan: use true or false");
-  const [all, { owner }] = [[...jobs], jobs];
-  if (all.length === 0) {
+  const { owner } = jobs;
+  if ([...jobs].length === 0) {
     throw new Error(`'${owner}' declares no jobs: import the modules that declare them before applying`);
   }
-  const [versions, units] = [/** @type {number[]} */ ([]), /** @type {ReturnType<typeof unit>[]} */ ([])];
-  for (const one of all) {
-    const job = await findJob(cluster, one.job.name);
-    versions.push(job?.version ?? 0);
-    units.push(unit(cluster, one, { job, schedules: job ? await schedulesOf(cluster, job.name) : [] }));
-  }
-  const content = { jobs: units.map((one) => one.job), schedules: units.flatMap((one) => one.schedules) };
-  const request = { owner, prune, validateOnly: dryRun, withSchedules: true, ...content };
-  const { items } = await cluster
-    .call("ApplyJobs", request)
-    .catch((error) => {
-      // Only a cluster that asks for `orphan` gets it, because release 0.5.0 rejects the field.
-      if (!orphan || error.reason !== "JOB_HAS_LIVE_EXECUTIONS") throw error;
-      return cluster.call("ApplyJobs", { ...request, orphan });
-    })
-    .catch((error) => Promise.reject(explain(error, request)));
+  const { items } = await untilStored(async () => {
+    const set = await mergedSet(cluster, jobs);
+    const request = { owner, prune, orphan, validateOnly: dryRun, withSchedules: true, ...set };
+    return cluster.call("ApplyJobs", request).catch((error) => Promise.reject(explain(error, request)));
+  });
   for (const text of items.flatMap(({ before, after }) => [...(before?.warnings ?? []), ...(after?.warnings ?? [])])) {
     cluster.warn(text);
-  }
-  for (const [index, one] of dryRun ? [] : all.entries()) {
-    if (!hasOverwritten(items[index], versions[index])) continue;
-    // The jobs have been applied, so the call must not fail.
-    const isRestored = await restoreEdit(cluster, owner, one, items[index]).catch(() => false);
-    if (!isRestored) warnOfLostEdit(cluster, items[index]);
   }
   return items;
 }

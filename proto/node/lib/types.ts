@@ -4,6 +4,7 @@ import type * as api from "../api";
 
 export interface Schema {
   aliases: Record<string, Record<string, string>>;
+  deleted: Record<string, Record<string, string>>;
   mainFields: Record<string, string>;
   ranges: Record<string, Record<string, [min: number, max: number]>>;
   messages: Record<string, [name: string, number: number, kind: string, label: string][]>;

@@ -7,7 +7,7 @@ const { Client, Jobs } = require("carillon");
 test("an apply that deletes nothing does not say that it has deleted a job", async () => {
   const warnings = [];
   const client = new Client({ onWarning: (text) => warnings.push(text) });
-  const [before, after] = [new Jobs("pruner", { edition: 2027 }), new Jobs("pruner", { edition: 2027 })];
+  const [before, after] = [new Jobs("pruner"), new Jobs("pruner")];
   for (const [jobs, name] of [[before, "stays"], [before, "leaves"], [after, "stays"]]) jobs.job(name, () => {});
   await client.applyJobs(before);
   await client.enqueue("leaves");

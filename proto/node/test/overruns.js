@@ -41,7 +41,7 @@ function play(events) {
     let [words, isFree] = [[], false];
     for (let request; (request = session.tick(now, false) ?? session.next(now)); ) {
       const { sequence, beat, credit, progress, log, fail } = request;
-      if (beat) receive({ beat: { confirmedSequence: sequence, machineVersion: 12 } });
+      if (beat) receive({ beat: { confirmedSequence: sequence } });
       else if (credit) isFree = credit.count > 0;
       else {
         words.push(progress?.stopError ? "stop_error" : log ? "log" : (fail?.outcome ?? "complete"));
@@ -54,7 +54,7 @@ function play(events) {
   }
 
   actions.online();
-  const limits = { progressTimeout: events.includes("quiet") ? 5 : 0, maxOverrun: events.includes("old") ? 0 : 30 };
+  const limits = { progressTimeout: events.includes("quiet") ? 5 : 0, maxOverrun: events.includes("strict") ? 0 : 30 };
   const logs = { limitBytes: 1024, overflow: "FAIL" };
   receive({ lease: { token: 1, grant: 1, timeout: 20, killGrace: 2, logs, ...limits } });
   for (const word of [...events, "70"]) {

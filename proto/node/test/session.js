@@ -72,9 +72,8 @@ test("a lease lasts from when its heartbeat was sent, plus the job's time withou
 
 test("a waiting completion is logged once, and fails for good before its handler could run again", () => {
   const error = { code: 8, reason: "QUEUE_FULL", message: "full", retryAfter: 1 };
-  for (const [machineVersion, stops, fails] of [[10, false, true], [11, false, false], [11, true, true]]) {
+  for (const stops of [false, true]) {
     const worker = new Fixture({ timeout: 20 });
-    worker.receive({ beat: { machineVersion } });
     worker.finish("1");
     for (const time of [1, 15]) {
       const { sequence } = worker.sent(time).find((one) => one.complete);
@@ -83,7 +82,7 @@ test("a waiting completion is logged once, and fails for good before its handler
     assert.equal(worker.warnings.filter((text) => text.includes("has to wait")).length, 1);
     if (stops) worker.session.stop(0, 15);
     const { fail } = worker.sent(16).find((one) => (one.complete ?? one.fail)?.token === "1");
-    assert.deepEqual(fail && [fail.reason, fail.final], fails ? ["QUEUE_FULL", true] : undefined);
+    assert.deepEqual(fail && [fail.reason, fail.final], stops ? ["QUEUE_FULL", true] : undefined);
   }
 });
 

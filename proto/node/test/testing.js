@@ -49,9 +49,9 @@ test("a handler ends as it does in a worker", async () => {
 
 test("the context and the wait for unawaited work follow the job", async () => {
   for (const [options, request, expected] of [
-    [{}, {}, [4, false, false]],
-    [{ retries: 0, edition: 2027 }, {}, [1, true, true]],
-    [{ retries: 2, edition: 2027, awaitWork: false }, {}, [3, false, false]],
+    [{}, {}, [4, false, true]],
+    [{ retries: 0 }, {}, [1, true, true]],
+    [{ retries: 2, awaitWork: false }, {}, [3, false, false]],
     [{ retries: 2, awaitWork: true }, { retries: 0 }, [1, true, true]],
   ]) {
     const [one, seen] = [new Jobs("one"), []];

@@ -48,8 +48,8 @@ const AWAITED = [
   ["ignored", () => new Client().call("ListJobs").then(() => 1)],
   ["cut", (mark) => void sleep(6e4).then(mark)],
 ];
-/** A program of release 0.5.0 that listens for unhandled rejections. */
-const UNCHANGED = [
+/** For a job with `awaitWork: false`, in a program that listens for unhandled rejections. */
+const NOT_AWAITED = [
   ["ignored", (mark) => void sleep(1900).then(mark)],
   ["ignored", async (mark, token) => void setInterval(mark, 1900, token)],
   ["ignored", (mark, token) => sleep(1).then(() => void setTimeout(mark, 1900, token))],
@@ -88,12 +88,14 @@ async function check(cases, options) {
   process.exit();
 }
 
-if (process.argv[2] === "awaited") check(AWAITED, { edition: 2027 });
-else if (process.argv[2] === "unchanged") check(UNCHANGED, {}, process.on("unhandledRejection", () => {}));
-else {
+if (process.argv[2] === "awaited") check(AWAITED, {});
+else if (process.argv[2] === "not-awaited") {
+  process.on("unhandledRejection", () => {});
+  check(NOT_AWAITED, { awaitWork: false });
+} else {
   const { test } = require("node:test");
   const start = (mode) => promisify(execFile)(process.execPath, [__filename, mode]);
   const run = async (mode) => assert.equal((await start(mode)).stdout, "");
-  test("with awaitWork, work is waited for and leftovers are not", () => run("awaited"));
-  test("without awaitWork, a handler completes as it did in 0.5.0", () => run("unchanged"));
+  test("by default, work is waited for and leftovers are not", () => run("awaited"));
+  test("with awaitWork: false, only callbacks are waited for", () => run("not-awaited"));
 }

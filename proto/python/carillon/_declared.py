@@ -29,7 +29,7 @@ _GROUPS = (
 #: Neither recorded nor copied from the cluster, which itself keeps a job disabled if an operator has
 #: disabled it.
 _NOT_KEPT = {
-    "Job": {"name", "enabled", "handler", "command", "steps"},
+    "Job": {"name", "enabled", "handler", "command", "steps", "edition"},
     "Schedule": {"name", "job", "enabled"},
     "Consumer": {"name", "filter.names", "start_offset", "start_time"},
 }
@@ -39,24 +39,21 @@ _CONSUMER_SETTINGS = {
 } - {"id", "version", "pause"} | {"labels"}
 
 
-def merged(wanted: Definition, found: Definition | None, *, replace: bool = False) -> Definition:
+def merged(wanted: Definition, found: Definition | None) -> Definition:
     """Returns `wanted` with its record, and with the options of `found` that code has not set."""
-    result = type(wanted)() if found is None or replace else without_record(found)
+    result = type(wanted)() if found is None else without_record(found)
     _clear_defaults(result)
     not_kept: set[str] = _NOT_KEPT[wanted.DESCRIPTOR.name]
     paths: list[str] = sorted(set(_paths(wanted)) - not_kept)
     for path in (*not_kept, *paths, *([] if found is None else _recorded(found))):
         _clear(result, path)
     result.MergeFrom(wanted)
-    if isinstance(result, api.Job) and isinstance(found, api.Job) and _has_newer_fields(found):
-        # Even 0 is then sent. Otherwise the cluster keeps those fields.
-        result.edition = result.edition
     record = ",".join(paths) or "name"  # An empty record must differ from a missing one.
     for key, start in zip(_keys(), range(0, len(record), _MAX_LABEL_BYTES)):
         result.labels[key] = record[start : start + _MAX_LABEL_BYTES]
     if len(result.labels) <= _MAX_LABELS:
         return result
-    if found is None or replace:
+    if found is None:
         result.labels.clear()
         result.labels.update(wanted.labels)
         return result
@@ -64,7 +61,7 @@ def merged(wanted: Definition, found: Definition | None, *, replace: bool = Fals
         "%r has too many labels to record which options the code sets, so all its options are replaced",
         wanted.name,
     )
-    return merged(wanted, found, replace=True)
+    return merged(wanted, None)
 
 
 def merged_schedules(
@@ -73,21 +70,9 @@ def merged_schedules(
     """Returns the declared schedules of `job`, followed by those that operators have added."""
     others = {one.name: one for one in found}
     declared = [merged(one, others.pop(one.name, None)) for one in wanted]
-    if job is not None and "schedule" in _recorded(job):
+    if job is not None and is_set_by_code(job, "schedule"):
         others.pop("default", None)  # `apply_job` created it.
     return declared + [one for one in others.values() if _LABEL not in one.labels]
-
-
-def as_read(version: api.JobRevision) -> tuple[api.Job, Iterable[api.Schedule]]:
-    """Converts a version, which spells out the default backoff and omits the job from its schedules."""
-    retry = version.job.retry
-    delays = retry.delay.ToMilliseconds(), retry.max_delay.ToMilliseconds()
-    if (retry.backoff, delays, retry.jitter_percent) == (retry.EXPONENTIAL, (1000, 300_000), 20):
-        for name in "backoff", "delay", "max_delay", "jitter_percent":
-            _clear(retry, name)
-    for schedule in version.schedules:
-        schedule.job = version.job.name
-    return version.job, version.schedules
 
 
 def kept_settings(wanted: api.Consumer, found: api.Consumer) -> list[str]:
@@ -96,6 +81,10 @@ def kept_settings(wanted: api.Consumer, found: api.Consumer) -> list[str]:
     _clear_defaults(found)
     kept = set(_paths(found)) - set(_paths(wanted))
     return sorted(path for path in kept if path.partition(".")[0] in _CONSUMER_SETTINGS)
+
+
+def is_set_by_code(definition: Definition, path: str) -> bool:
+    return path in _recorded(definition)
 
 
 def has_record(definition: Definition) -> bool:
@@ -107,21 +96,6 @@ def without_record(definition: Definition) -> Definition:
     for key in itertools.takewhile(result.labels.__contains__, _keys()):
         del result.labels[key]
     return result
-
-
-def _has_newer_fields(job: api.Job) -> bool:
-    """Whether the job has a field that came with editions, which an older cluster would reject."""
-    return (
-        _sets_from(job, "edition")
-        or _sets_from(job.timeouts, "max_overrun")
-        or _sets_from(job.approval, "approvers")
-        or any(_sets_from(step, "spread") for step in job.steps)
-    )
-
-
-def _sets_from(message: Any, first: str) -> bool:
-    number = message.DESCRIPTOR.fields_by_name[first].number
-    return any(field.number >= number for field, _ in message.ListFields())
 
 
 def _keys() -> Iterator[str]:

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import contextlib
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from copy import deepcopy
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from . import api
 from ._calls import Caller, Steps
-from ._declared import as_read, has_record, kept_settings, merged, merged_schedules, without_record
-from ._errors import Aborted, AlreadyExists, Error, NotFound, Unimplemented
-from ._jobs import Declaration, Jobs, definition
+from ._declared import has_record, kept_settings, merged, merged_schedules, without_record
+from ._errors import Aborted, AlreadyExists, Error, NotFound
+from ._jobs import Jobs, definition
 from ._messages import build, differences
 from ._operations import call
 from ._values import Seconds
@@ -22,9 +22,9 @@ if TYPE_CHECKING:
 
     from ._options import ConsumerOptions, JobOptions
 
+T = TypeVar("T")
 _Jobs, _Consumers = api.JobService, api.ConsumerService
-_UPDATED = api.ApplyJobsResponse.Item.UPDATED
-#: How often a consumer is read again because somebody has changed it in the meantime.
+#: How often a job or a consumer is read again because somebody has changed it in the meantime.
 _MAX_CONFLICTS = 20
 
 
@@ -42,22 +42,8 @@ def apply_job(
     operator has added stay, unless `replace` is true. A disabled job stays disabled.
     """
     wanted = definition(name, options)
-    found = yield from _find(self, wanted.name, call_timeout)
-    version = found.version if found else 0
-    # Release 0.5.0 takes no expected version, so an edit that came after the read is merged in afterwards.
-    for _ in range(2):
-        request = api.ApplyJobsRequest(jobs=[merged(wanted, found, replace=replace)])
-        [item] = (yield from call(self, _Jobs.ApplyJobs, request, call_timeout=call_timeout)).items
-        for warning in item.after.warnings:
-            self._nodes.warn(warning)
-        if replace or item.change != _UPDATED or item.before.version == version:
-            break
-        found, version = item.before, item.after.version
-    else:
-        _warn_of_lost_edit(self, item)
-    if found and not replace and not has_record(found):
-        yield from _warn_of_kept_options(self, wanted, call_timeout)
-    return without_record(item.after)
+    job = yield from _until_stored(lambda: _apply_job(self, wanted, replace, call_timeout))
+    return without_record(job)
 
 
 def apply_jobs(
@@ -72,38 +58,20 @@ def apply_jobs(
     """Applies all declared jobs and schedules or none, and returns what happened to each job.
 
     Removes the options and schedules that have left the code, and with `prune` also the jobs. Keeps
-    the options and schedules that operators have added. In edition 2027, deleting a job that has waiting
-    executions requires `orphan`.
+    the options and schedules that operators have added. Deleting a job that has waiting executions
+    requires `orphan`.
     """
     if not list(jobs):
         raise ValueError(
             f"{jobs.owner!r} declares no jobs: import the modules that declare them before applying"
         )
-    request = api.ApplyJobsRequest(
-        owner=jobs.owner, prune=prune, validate_only=dry_run, with_schedules=True
+    options = api.ApplyJobsRequest(
+        owner=jobs.owner, prune=prune, validate_only=dry_run, orphan=orphan, with_schedules=True
     )
-    versions = []
-    for declared in jobs:
-        found = yield from _find(self, declared.job.name, call_timeout)
-        schedules = (yield from _schedules(self, found, call_timeout)) if found else []
-        versions.append(found.version if found else 0)
-        _add(request, declared, found, schedules)
-    try:
-        answer = yield from _apply(self, request, orphan, call_timeout)
-    except Error as error:
-        if place := re.match(r"(jobs|schedules)\[(\d+)\]", error.field):
-            one = getattr(request, place[1])[int(place[2])]
-            subject = f"job {one.name}" if place[1] == "jobs" else f"schedule {one.job}/{one.name}"
-            error.message = f"{subject}: {error.message.removeprefix(place[0] + '.')}"
-        elif isinstance(error, Unimplemented):
-            error.message += " (apply_jobs requires release 0.5.0 or later on all nodes)"
-        raise
+    answer = yield from _until_stored(lambda: _apply_jobs(self, jobs, options, call_timeout))
     for item in answer.items:
         for warning in (*item.before.warnings, *item.after.warnings):
             self._nodes.warn(warning)
-    for declared, version, item in zip(jobs, versions, answer.items):
-        if not dry_run and _has_overwritten(item, version):
-            yield from _restore_edit(self, jobs.owner, declared, item, call_timeout)
     return list(answer.items)
 
 
@@ -121,6 +89,7 @@ def ensure_job(
     found = without_record((yield from call(self, _Jobs.GetJob, query, call_timeout=call_timeout)))
     if not options.get("handler"):
         wanted.handler = ""
+    wanted.ClearField("edition")  # The cluster does not store it.
     # The cluster omits the default zone.
     if wanted.zone == "UTC" and not found.zone:
         wanted.zone = ""
@@ -171,68 +140,54 @@ def ensure_consumer(
     return without_record(found)
 
 
-def _add(
-    request: api.ApplyJobsRequest,
-    declared: Declaration,
-    found: api.Job | None,
-    schedules: Iterable[api.Schedule],
-) -> None:
-    if found and found.schedule:
-        found.schedule = found.zone = ""  # They only repeat the schedule named `default`.
-    request.jobs.append(merged(declared.job, found))
-    request.schedules.extend(merged_schedules(declared.schedules, schedules, found))
+def _until_stored(read_and_write: Callable[[], Steps[T]]) -> Steps[T]:
+    """Starts again if somebody has changed a job between the read and the write."""
+    for _ in range(_MAX_CONFLICTS):
+        with contextlib.suppress(Aborted):
+            return (yield from read_and_write())
+    return (yield from read_and_write())
 
 
-def _apply(
-    self: Caller, request: api.ApplyJobsRequest, orphan: bool, timeout: Seconds | None
+def _apply_job(
+    self: Caller, wanted: api.Job, replace: bool, timeout: Seconds | None
+) -> Steps[api.Job]:
+    found = None if replace else (yield from _find(self, wanted.name, timeout))
+    request = api.ApplyJobsRequest(jobs=[merged(wanted, found)])
+    if not replace:
+        request.expected_versions.append(found.version if found else 0)
+    [item] = (yield from call(self, _Jobs.ApplyJobs, request, call_timeout=timeout)).items
+    for warning in item.after.warnings:
+        self._nodes.warn(warning)
+    if found and not has_record(found):
+        yield from _warn_of_kept_options(self, wanted, timeout)
+    return item.after
+
+
+def _apply_jobs(
+    self: Caller, jobs: Jobs, options: api.ApplyJobsRequest, timeout: Seconds | None
 ) -> Steps[api.ApplyJobsResponse]:
-    """Sends `orphan` only to a cluster that asks for it, because release 0.5.0 rejects the field."""
+    request = deepcopy(options)
+    for declared in jobs:
+        found = yield from _find(self, declared.job.name, timeout)
+        schedules = (yield from _schedules(self, found, timeout)) if found else []
+        if found and found.schedule:
+            found.schedule = found.zone = ""  # They only repeat the schedule named `default`.
+        request.jobs.append(merged(declared.job, found))
+        request.schedules.extend(merged_schedules(declared.schedules, schedules, found))
+        request.expected_versions.append(found.version if found else 0)
     try:
         return (yield from call(self, _Jobs.ApplyJobs, request, call_timeout=timeout))
     except Error as error:
-        if error.reason != "JOB_HAS_LIVE_EXECUTIONS":
-            raise
-        if not orphan:
+        if place := re.match(r"(jobs|schedules)\[(\d+)\]", error.field):
+            one = getattr(request, place[1])[int(place[2])]
+            subject = f"job {one.name}" if place[1] == "jobs" else f"schedule {one.job}/{one.name}"
+            error.message = f"{subject}: {error.message.removeprefix(place[0] + '.')}"
+        if error.reason == "JOB_HAS_LIVE_EXECUTIONS":
             error.message = error.message.partition(": choose")[0] + (
                 ", which may have no handler after this deploy: keep the job until that work has ended, "
                 "rename it first with 'clusterctl job rename', or pass orphan=True to delete it anyway"
             )
-            raise
-    request.orphan = True
-    return (yield from call(self, _Jobs.ApplyJobs, request, call_timeout=timeout))
-
-
-def _has_overwritten(item: api.ApplyJobsResponse.Item, read_version: int) -> bool:
-    return item.change == _UPDATED and item.after.version > read_version + 1
-
-
-def _restore_edit(
-    self: Caller,
-    owner: str,
-    declared: Declaration,
-    item: api.ApplyJobsResponse.Item,
-    timeout: Seconds | None,
-) -> Steps[None]:
-    """Applies a job again, merged with the version that somebody stored between the read and the write."""
-    version = item.after.version
-    query = api.GetJobVersionRequest(job=item.job, version=version - 1)
-    with contextlib.suppress(Error):  # The job has been applied, so the call must not fail.
-        edit = yield from call(self, _Jobs.GetJobVersion, query, call_timeout=timeout)
-        if edit.schedules_recorded:
-            request = api.ApplyJobsRequest(owner=owner, with_schedules=True)
-            _add(request, declared, *as_read(edit))
-            [again] = (yield from call(self, _Jobs.ApplyJobs, request, call_timeout=timeout)).items
-            item.after.CopyFrom(again.after)
-            if not _has_overwritten(again, version):
-                return
-    _warn_of_lost_edit(self, item)
-
-
-def _warn_of_lost_edit(self: Caller, item: api.ApplyJobsResponse.Item) -> None:
-    self._nodes.warn(
-        f"job {item.job!r} was edited while it was being applied, and the edit may be lost: "
-        f"compare its versions {item.after.version - 1} and {item.after.version}"
-    )
+        raise
 
 
 def _find(self: Caller, name: str, timeout: Seconds | None) -> Steps[api.Job | None]:
@@ -298,7 +253,7 @@ def _update(
     query = api.GetConsumerRequest(consumer=wanted.name)
     found = yield from call(self, _Consumers.GetConsumer, query, call_timeout=timeout)
     request = api.UpdateConsumerRequest(
-        consumer=merged(wanted, found, replace=replace), expected_version=found.version
+        consumer=merged(wanted, None if replace else found), expected_version=found.version
     )
     updated = yield from call(self, _Consumers.UpdateConsumer, request, call_timeout=timeout)
     # Without a record, an option that has left the code looks like one that an operator has added.

@@ -137,10 +137,7 @@ def _wave(value: object) -> Fields | None:
 
 
 def _edition(value: object) -> Fields | None:
-    if not isinstance(value, str):
-        return {"edition": value}
-    found = _match(r"none|([1-9][0-9]*)", value)
-    return {"edition": int(found[1] or 0)} if found else None
+    return {"edition": 2027} if value in (2027, "2027") else None
 
 
 def _cpu_milliseconds(value: object) -> Fields:
@@ -154,7 +151,7 @@ KEYS: dict[str, dict[str, tuple[Parser, str]]] = {
     "EnqueueRequest": {"on": _ON},
     "FlowStep": {"on": (_on_of_step, ""), "undoes": (_undoes, "")},
     "Interval": {"every": MESSAGES["Interval"]},
-    "Job": {"on": _ON, "edition": (_edition, 'an edition such as 2027, or "none"')},
+    "Job": {"on": _ON, "edition": (_edition, "2027, or omit the option")},
     "ResourceLimits": {"cpu_milliseconds": (_cpu_milliseconds, "")},
     "Target": {"wave": (_wave, 'a number of hosts, or a percentage such as "25%"')},
 }

@@ -29,10 +29,7 @@ class Jobs:
     """A program's jobs. `Client.apply_jobs` stores them in the cluster, and `Worker.include` runs them."""
 
     def __init__(self, owner: str, *, edition: int | str | None = None) -> None:
-        """`owner` names the set. An apply deletes this owner's other jobs, so the name must be unique.
-
-        `edition` applies to each job that does not name its own.
-        """
+        """`owner` names the set. An apply deletes this owner's other jobs, so the name must be unique."""
         if not isinstance(owner, str) or not owner:
             raise TypeError('missing owner: use Jobs("NAME") with the name of your application')
         self.owner = owner

@@ -112,10 +112,7 @@ class Members:
                 self._report(address, f"is ignored, because {why}")
             if self.states.get(address) == "foreign":
                 return
-            # Nodes before release 0.5.0 cannot identify their cluster, so only the user can vouch for them.
-            if code == StatusCode.UNIMPLEMENTED and address in self._given:
-                self._set(address, "healthy")
-            elif code == StatusCode.UNAUTHENTICATED and self.states.get(address) in _OF_MEMBERS:
+            if code == StatusCode.UNAUTHENTICATED and self.states.get(address) in _OF_MEMBERS:
                 self._set(address, "refusing")
             else:
                 self._set(address, "silent" if code == StatusCode.DEADLINE_EXCEEDED else "down")

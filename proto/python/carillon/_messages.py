@@ -15,7 +15,7 @@ from . import _forms
 from ._method import Request
 from ._values import duration, encode, timestamp
 from .api.tables import ALIASES as ALIASES
-from .api.tables import MAIN_FIELDS
+from .api.tables import DELETED, MAIN_FIELDS
 
 #: Options of Celery, BullMQ and schedules, each with the option that an error suggests and how that one differs.
 _FOREIGN_NAMES = {
@@ -69,6 +69,8 @@ def _fill(message: Any, fields: Mapping[str, Any], prefix: str) -> None:
     fields = _forms.with_keys_parsed(message.DESCRIPTOR.name, fields, prefix)
     # A short key for a part of a message comes after the key for the whole message.
     for name in sorted(fields, key=lambda name: (name in aliases, "." in aliases.get(name, ""))):
+        if advice := DELETED.get(message.DESCRIPTOR.name, {}).get(name):
+            raise TypeError(f"the option {prefix + name!r} was removed. {advice}")
         if name not in known and name not in aliases:
             meant, remark = _FOREIGN_NAMES.get(name, (name, ""))
             # A lower cutoff suggests unrelated options, such as `parent` for `traceparent`.

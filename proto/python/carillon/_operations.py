@@ -5,11 +5,9 @@ from __future__ import annotations
 import json
 import math
 import time
-from collections.abc import Callable, Iterable
-from copy import deepcopy
+from collections.abc import Iterable
 from dataclasses import replace
 from datetime import datetime, timedelta, timezone
-from functools import partial
 from typing import TYPE_CHECKING, Any
 from uuid import UUID
 
@@ -220,35 +218,19 @@ def _send(
     if key is None:
         headers = _traces.metadata(traceparent)
         return retried(self._nodes, method, request, self._seconds(timeout), headers=headers)
-    send = partial(
-        call,
+    # The cluster compares the bytes of requests that have the same key, so their members are sorted.
+    for part, value in parts:
+        if part.payload and not isinstance(value, bytes):
+            part.payload = dumps(json.loads(part.payload, object_hook=_sorted))
+    return call(
         self,
         method,
+        request,
         idempotency_key=key,
         idempotency_ttl=ttl,
         traceparent=traceparent,
         call_timeout=timeout,
     )
-    return _send_sorted(send, request, parts)
-
-
-def _send_sorted(
-    send: Callable[[Request], Steps[Response]],
-    request: Request,
-    parts: Iterable[tuple[api.EnqueueRequest | api.EventDraft, Any]],
-) -> Steps[Response]:
-    """The cluster compares the bytes of requests that have the same key, so their members are sorted."""
-    unsorted = deepcopy(request)
-    for part, value in parts:
-        if part.payload and not isinstance(value, bytes):
-            part.payload = dumps(json.loads(part.payload, object_hook=_sorted))
-    try:
-        return (yield from send(request))
-    except Error as error:
-        if error.reason != "IDEMPOTENCY_KEY_REUSED" or request == unsorted:
-            raise
-    # The first request may have come from release 0.3.0 of the library, which does not sort.
-    return (yield from send(unsorted))
 
 
 def _sorted(members: dict[str, Any]) -> dict[str, Any]:

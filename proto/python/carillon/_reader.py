@@ -18,7 +18,7 @@ from . import _deliveries as deliveries
 from . import api
 from ._calls import Send, retried, run
 from ._connection import ClosedCall
-from ._errors import Error, Unimplemented
+from ._errors import Error
 from ._nodes import Nodes, logger
 from ._values import Delivery, Seconds, duration, seconds, to_seconds
 
@@ -223,9 +223,9 @@ class Reader:
         try:
             yield
         except Error as error:
-            is_old = isinstance(error, Unimplemented)
-            why = "all nodes must run release 0.4.0 or later" if is_old else error
-            self._nodes.warn(f"cannot {action} the deliveries of consumer {self._consumer}: {why}")
+            self._nodes.warn(
+                f"cannot {action} the deliveries of consumer {self._consumer}: {error}"
+            )
 
 
 def stop_all(readers: Iterable[Reader]) -> None:

@@ -25,8 +25,6 @@ _TIMEOUT = 2
 #: Seconds for which a node waits for a change before it responds.
 _WAIT = 10
 _MIN_PAUSE, _MAX_PAUSE = 0.25, 30
-#: Seconds between refused proofs, which release 0.5.0 audits as failed authentications.
-_REFUSAL_BACKOFF = 600
 _watches: set[Watch] = set()
 #: Held while a watch works, during a fork, and from the exit on. All watches share the lock, so that it
 #: also holds back a watch that has only just been created.
@@ -177,8 +175,6 @@ class Watch:
             self._members.failed(address, code, check.needs_proof)
         check.backoff = min(max(_MIN_PAUSE, check.backoff * 2), _MAX_PAUSE)
         check.pause = _WAIT if code in LASTING else min(check.backoff, 1)
-        if check.needs_proof and code == grpc.StatusCode.UNAUTHENTICATED:
-            check.backoff = _REFUSAL_BACKOFF
         check.close()
 
 

@@ -116,9 +116,7 @@ class Members {
       this.#report(address, `is ignored, because it cannot prove that it belongs to cluster ${this.#cluster}`);
     }
     if (this.states.get(address) === "foreign") return;
-    // Nodes before release 0.5.0 cannot identify their cluster, so only the user can vouch for them.
-    if (code === "UNIMPLEMENTED" && this.given.includes(address)) this.#set(address, "healthy");
-    else if (code === "UNAUTHENTICATED" && this.#members().includes(address)) this.#set(address, "refusing");
+    if (code === "UNAUTHENTICATED" && this.#members().includes(address)) this.#set(address, "refusing");
     else this.#set(address, code === "DEADLINE_EXCEEDED" ? "silent" : "down");
   }
 

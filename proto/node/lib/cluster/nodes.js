@@ -16,8 +16,6 @@ const { LASTING, Members } = require("./members");
 const CHECK_SECONDS = 2;
 /** A node waits for this long for a change of the members before it responds. */
 const WATCH_SECONDS = 10;
-/** The time between refused proofs, which release 0.5.0 audits as failed authentications. */
-const REFUSAL_SECONDS = 600;
 
 /** @typedef {{ seconds: number, metadata?: object, signal?: AbortSignal, isBackground?: boolean }} TryOptions */
 
@@ -156,7 +154,7 @@ class Nodes {
         const { error, response, proofCode } = await this.send(address, "GetEndpoints", request, options);
         if (proofCode === "OK" || proofCode === "UNAUTHENTICATED" || proofCode === "UNIMPLEMENTED") {
           knownTag = "";
-          await this.#pauseAfterProof(proofCode);
+          await sleep(proofCode === "OK" ? WATCH_SECONDS / 2 : WATCH_SECONDS, { ref: false });
           continue;
         }
         if (error) throw error;
@@ -176,13 +174,6 @@ class Nodes {
     }
     this.#watched.delete(address);
     this.retire(address);
-  }
-
-  /** Waits before the next proof, and for longer after a refusal while another node is healthy. @param {string} code */
-  async #pauseAfterProof(code) {
-    const end = now() + (code === "UNAUTHENTICATED" ? REFUSAL_SECONDS : 0);
-    do await sleep(code === "OK" ? WATCH_SECONDS / 2 : WATCH_SECONDS, { ref: false });
-    while (now() < end && !this.#isClosed && [...this.members.states.values()].includes("healthy"));
   }
 }
 

@@ -108,9 +108,6 @@ function wave(value) {
 }
 
 /** @param {unknown} value */
-const edition = (value) => (value === "none" ? { edition: 0 } : /^\d+$/.test(String(value)) && { edition: value });
-
-/** @param {unknown} value */
 const cpuMilliseconds = (value) => ({
   cpuMilliseconds: typeof value === "number" || match(/^\d+$/, value) ? `${value}ms` : value,
 });
@@ -129,7 +126,7 @@ const KEYS = {
   EnqueueRequest: { on: ON },
   FlowStep: { on: [(value) => ({ on: areHosts(value) ? selector(value) : value }), ""], undoes: [undoes, ""] },
   Interval: { every: MESSAGES.Interval },
-  Job: { on: ON, edition: [edition, 'an edition such as 2027, or "none"'] },
+  Job: { on: ON },
   ResourceLimits: { cpuMilliseconds: [cpuMilliseconds, ""] },
   Target: { wave: [wave, 'a number of hosts, or a percentage such as "25%"'] },
 };

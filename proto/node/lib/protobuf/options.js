@@ -1,7 +1,7 @@
 "use strict";
 // Turns the short forms that users may write into the fields of a message.
 const { isDate, isUint8Array } = require("node:util").types;
-const { aliases, mainFields } = require("../../api/schema");
+const { aliases, deleted, mainFields } = require("../../api/schema");
 const { quoted } = require("../text");
 const { timestamp, toSeconds } = require("../time");
 const { contentTypeField, fieldsOf } = require("./fields");
@@ -90,6 +90,8 @@ function expand(type, value, path) {
     if (Object.hasOwn(short, name)) {
       // A short key for a part of a message comes after the key for the whole message.
       if (item !== null) shortKeys[short[name].includes(".") ? "push" : "unshift"](name);
+    } else if (Object.hasOwn(deleted[type] ?? {}, name)) {
+      throw new TypeError(`the option '${join(path, name)}' was removed. ${deleted[type][name]}`);
     } else if (!known.has(name)) {
       const hint = HINTS.get(name) ?? `use one of ${[...Object.keys(short), ...known.keys()].join(", ")}`;
       throw new TypeError(`unknown option '${join(path, name)}': ${hint}`);

@@ -73,7 +73,7 @@ class Client extends RealClient {
     execution.state = "RUNNING";
     // A worker calls the handler in the same way, so its callback and its unawaited work count here too.
     const { warn } = this.#cluster;
-    const awaitWork = job.awaitWork ?? Number(job.edition) >= 2027;
+    const awaitWork = job.awaitWork ?? true;
     const call = new Call(controller, { timeout: Infinity, awaitWork, warn, check() {} });
     /** @type {Function} */
     const work = takesCallback(handler) ? promisified(handler) : handler;

@@ -9,8 +9,6 @@ const { failure, isLeaseOver, isTemporary, reduced } = require("./reports");
 /** This many handlers may keep running after their attempts have ended. Each further one occupies a slot. */
 const MAX_ABANDONED = 64;
 const MAX_UNANSWERED = 1024;
-/** From this machine version on, the cluster stops the timeout of an attempt whose report it has rejected. */
-const WAITING_REPORTS_VERSION = 11;
 
 /** Takes each attempt from its start to the answer to its report. It has no clock and does no I/O. */
 class Attempts {
@@ -21,7 +19,6 @@ class Attempts {
   /** The attempts that have a change to send. @type {Set<Attempt>} */
   outbox = new Set();
   sequence = 0;
-  machineVersion = 0;
   /** @type {Map<number, Attempt>} */
   #unanswered = new Map();
   /** An attempt occupies a slot until its handler has returned and its log is sent. */
@@ -161,7 +158,7 @@ class Attempts {
     const { rejection, retryTime, end, change } = attempt;
     if (!rejection || retryTime === Infinity || !end || change?.fail) return false;
     if (isLeaving) return true;
-    if (change?.complete && this.machineVersion >= WAITING_REPORTS_VERSION) return false;
+    if (change?.complete) return false; // The cluster stops the timeout when it rejects the report.
     // A failure that arrives after the timeout counts as a timeout, which is retried.
     return attempt.isNearDeadline(now);
   }

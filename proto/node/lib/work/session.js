@@ -113,7 +113,6 @@ class Session {
     this.#renewals.responseTime = now;
     if (beat && now > Math.max(this.#helloTime, this.#renewals.keptAliveTime) + this.#ttl) this.#slowStreams = 0;
     if ((welcome ?? beat)?.capabilities?.features.length === 0) this.#owesCapabilities = true;
-    if (beat?.machineVersion) this.attempts.machineVersion = beat.machineVersion;
     if (welcome) this.#welcome(welcome, now);
     if (lease) this.#lease(lease, now);
     if (cancel) this.attempts.cancel(cancel, now);

@@ -47,9 +47,7 @@ class Worker extends Service {
   }
 
   /** @param {RunOptions} options */
-  async run(options = {}) {
-    // Earlier programs may pass any value, as in `promise.then(run)`.
-    const { burst = false, maxAttempts = Infinity, ...rest } = options?.constructor === Object ? options : {};
+  async run({ burst = false, maxAttempts = Infinity, ...rest } = {}) {
     rejectUnknown(rest);
     if (!(maxAttempts >= 1 && (Number.isInteger(maxAttempts) || maxAttempts === Infinity))) {
       throw new RangeError(`maxAttempts must be 1 or more, not ${quoted(maxAttempts)}`);

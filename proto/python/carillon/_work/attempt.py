@@ -12,8 +12,6 @@ from .._values import seconds, sendable
 from .log import Log
 
 _MAX_ERROR_BYTES = 4000
-#: From this machine version on, the cluster stops the timeout of an attempt whose report it has rejected.
-_WAITING_REPORTS_VERSION = 11
 _creating = threading.RLock()
 
 
@@ -190,14 +188,14 @@ class Attempt:
         report = api.ProgressReport(execution=self.lease.execution, token=self.token, **fields)
         return api.WorkRequest(progress=report)
 
-    def may_wait(self, now: float, is_leaving: bool, machine_version: int) -> bool:
+    def may_wait(self, now: float, is_leaving: bool) -> bool:
         """Whether a rejected change can wait any longer without causing a finished handler to run again."""
         change = self.change
         if change is None or self.rejection is None or self.end is None or change.HasField("fail"):
             return True
         if self.late_stop is not None or is_leaving:
             return False
-        if change is self.end and machine_version >= _WAITING_REPORTS_VERSION:
+        if change is self.end:  # The cluster stops the timeout when it rejects the report.
             return True
         # A failure that arrives after the timeout counts as a timeout, which is retried.
         return not self._is_near_deadline(now)

@@ -65,7 +65,6 @@ class Session:
         self._burst = Burst() if burst else None
         self._remaining_attempts = max_attempts or sys.maxsize
         self._id = ""
-        self._machine_version = 0
         self._ttl = 10.0
         self._missed_welcomes = 0
         #: The number of streams in a row that were welcomed promptly, and then carried no further response.
@@ -184,7 +183,6 @@ class Session:
         elif kind == "beat":
             for number in [one for one in self._beats if one <= response.beat.confirmed_sequence]:
                 self._lease_end = max(self._lease_end, self._beats.pop(number) + self._ttl)
-            self._machine_version = response.beat.machine_version or self._machine_version
             self._offer_capabilities(response.beat)
         elif kind == "cancel":
             self._cancel(response.cancel, now)
@@ -311,7 +309,7 @@ class Session:
                 self._advance(attempt, now)
             elif attempt.retry_time < math.inf:
                 is_leaving = self.stop_time is not None and now >= self.stop_time
-                if not attempt.may_wait(now, is_leaving, self._machine_version):
+                if not attempt.may_wait(now, is_leaving):
                     self._settle(attempt, attempt.change, attempt.rejection, now)
                 elif now >= attempt.retry_time or attempt.owes_stop_error(now):
                     self._resend(attempt, now)

@@ -26,7 +26,6 @@ from .._work import coroutines, records
 from .._work.runner import _DEFAULT_RESULT_BYTES
 from . import _results as results
 from ._connections import own_connections
-from ._jobs import options_of
 from ._tasks import check_arguments, is_argument_error, running
 
 #: How long a task waits for a worker that accepts its arguments, and how often it is offered again.
@@ -127,7 +126,8 @@ def _call(result: TaskResult[..., Any], context: Context) -> Any:
     first = [TaskContext(task_result=result)] if task.takes_context else []
     value = task.func(*first, *result.args, **result.kwargs)
     # A regular decorator can hide that the function is async, so only the value tells.
-    if inspect.isawaitable(value) and _shares_loop(task):
+    if inspect.isawaitable(value) and task.get_backend().options["SHARE_LOOP"]:
+        # A client at the top of a module works only on the event loop on which it was first used.
         value = context._attempt.wait(_with_connections(value))
     elif inspect.isawaitable(value):
         # Under `async_to_sync`, a coroutine's queries run in this thread, and use its connections.
@@ -148,13 +148,6 @@ def _call(result: TaskResult[..., Any], context: Context) -> Any:
         context.no_retry()  # The task has done its work, which a retry would repeat.
         raise
     return value
-
-
-def _shares_loop(task: Task[..., Any]) -> bool:
-    """A client at the top of a module works only on the event loop on which it was first used."""
-    options = task.get_backend().options
-    choice = options["SHARE_LOOP"]
-    return str(options_of(task, options)["edition"]) == "2027" if choice is None else bool(choice)
 
 
 async def _with_connections(awaitable: Awaitable[Any]) -> Any:

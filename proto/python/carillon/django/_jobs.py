@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from django.conf import settings
 from django.tasks import DEFAULT_TASK_QUEUE_NAME, Task
 from django.tasks.exceptions import InvalidTask
 
@@ -24,14 +23,13 @@ def options_of(task: Task[..., Any], backend: Mapping[str, Any]) -> dict[str, An
     """Returns the options for `Jobs.job`, apart from the name. `backend` has the backend's options."""
     own = _tasks.job_options.get(task.module_path, {})
     defaults = {
-        "edition": backend["EDITION"],
+        "edition": backend.get("EDITION"),
         **_without_other_spellings(backend["JOBS"], own),
     }
     options = {**defaults, **own}
-    if definition("task", {"edition": options["edition"]}).edition:
-        for group in _GROUPS:
-            if isinstance(defaults.get(group), Mapping) and isinstance(own.get(group), Mapping):
-                options[group] = {**defaults[group], **own[group]}
+    for group in _GROUPS:
+        if isinstance(defaults.get(group), Mapping) and isinstance(own.get(group), Mapping):
+            options[group] = {**defaults[group], **own[group]}
     options.pop("name", None)
     options["indexed_labels"] = [*(options.get("indexed_labels") or []), {"key": results.ID_LABEL}]
     if task.queue_name != DEFAULT_TASK_QUEUE_NAME:
@@ -44,7 +42,7 @@ def options_of(task: Task[..., Any], backend: Mapping[str, Any]) -> dict[str, An
 def add_pointers(job: api.Job, task: Task[..., Any]) -> None:
     """Turns the parameters that `@job` names into the job's pointers."""
     names, rule = _tasks.key_names.get(task.module_path, {}), job.deduplication
-    if job.edition and rule.ByteSize() and not rule.key_pointer and _has_parameters(task):
+    if rule.ByteSize() and not rule.key_pointer and _has_parameters(task):
         names = {"deduplication_key": "*", **names}
     for option, value in names.items():
         try:
@@ -61,7 +59,7 @@ def add_pointers(job: api.Job, task: Task[..., Any]) -> None:
 
 
 def complete_schedules(declared: Declaration, task: Task[..., Any]) -> None:
-    """Checks the arguments of each schedule, and gives it its keys and the project's time zone."""
+    """Checks the arguments of each schedule, and gives it its keys."""
     for schedule in declared.schedules:
         payload = decode(schedule.payload, schedule.content_type) or {}
         try:
@@ -71,18 +69,10 @@ def complete_schedules(declared: Declaration, task: Task[..., Any]) -> None:
             place = f"schedule {schedule.name!r} of task {task.module_path}"
             raise InvalidTask(f"{place}: {error}") from None
         call = _keys.Call(task, payload)
-        call.adds_defaults = not _keys.is_exempt(call, declared.job, task)
         for _, pointer in _keys.pointers(declared.job):
             call.expose(pointer)
         if call.payload != payload:
             schedule.payload = encode(call.payload, "the payload")
-        if declared.job.edition and lacks_zone(schedule):
-            schedule.zone = settings.TIME_ZONE or ""
-
-
-def lacks_zone(schedule: api.Schedule) -> bool:
-    """Intervals of days and longer units follow the clock, as cron expressions do."""
-    return bool(schedule.cron or schedule.interval.unit >= api.Interval.DAY) and not schedule.zone
 
 
 def key_problems(
@@ -102,7 +92,7 @@ def key_problems(
             is_whole = name == "deduplication key" and pointer in ("/args", "/kwargs")
             if not (is_whole or parameters.can_match(pointer) or (name, pointer) in inherited):
                 yield (
-                    "E003" if job.edition and not parameters.are_hidden else "W001",
+                    "W001" if parameters.are_hidden else "E003",
                     f"the pointer {pointer!r} never finds the {name} of task {path}{parameters}: "
                     "use /kwargs/NAME or /args/INDEX with one of its parameters",
                 )
@@ -116,22 +106,12 @@ def key_problems(
                 )
             for one in declared.schedules:
                 call = _keys.Call(task, decode(one.payload, "") or {})
-                is_exempt = name == "deduplication key" and _keys.is_exempt(call, job, task)
-                if not (is_exempt or call.shows(pointer)):
+                if not call.shows(pointer):
                     yield (
                         "W003",
                         f"the runs of schedule {one.name!r} do not share the {name} of other calls of "
                         f"task {path}: give its payload a string or a number at {pointer!r}",
                     )
-        is_chosen = "deduplication_key" in _tasks.key_names.get(path, {})
-        if job.deduplication.ByteSize() and not job.deduplication.key_pointer:
-            if _has_parameters(task) and not is_chosen:
-                yield (
-                    "W002",
-                    f"deduplication treats all calls of task {path} as duplicates, whatever their "
-                    'arguments: pass deduplication_key="*" or the names of parameters to @job, '
-                    'or set "EDITION": 2027. deduplication_key=[] keeps one key for all calls',
-                )
 
 
 def _has_parameters(task: Task[..., Any]) -> bool:

@@ -19,7 +19,6 @@ from django.utils.json import normalize_json
 
 from .. import api
 from .._values import decode, encode
-from ._tasks import key_names
 
 if TYPE_CHECKING:
     from django.tasks import Task
@@ -112,18 +111,15 @@ class Call:
             bound = _ANY_CALL.bind(*args, **kwargs)
         if not may_guess and self._parameters.are_ambiguous(args, kwargs):
             bound = _ANY_CALL.bind(*args, **kwargs)
-        #: Whether `expose` may write a parameter's default into the payload.
-        self.adds_defaults = True
         self.is_bound = bound.signature is not _ANY_CALL
-        self._given = bound.arguments
         self._view: dict[str, Any] = {"args": [], "kwargs": dict(kwargs)}
         self._named: dict[str, Any] = dict(kwargs)
         #: Without the arguments that equal their defaults, a new parameter does not change the key.
         self._distinct: dict[str, Any] = {}
         for name, parameter in bound.signature.parameters.items():
             default = _default(parameter)
-            value = self._named[name] = self._given.get(name, default[0] if default else None)
-            if name in self._given and _canonical([value]) != _canonical(default):
+            value = self._named[name] = bound.arguments.get(name, default[0] if default else None)
+            if name in bound.arguments and _canonical([value]) != _canonical(default):
                 self._distinct[name] = value
             if parameter.kind in _POSITIONAL:
                 self._view["args"].append(value)
@@ -143,15 +139,6 @@ class Call:
                 return ""
             return _short(_canonical([_key(self._named.get(name)) for name in names]))
         return _key(_at(self._view, pointer))
-
-    def omits(self, pointer: str) -> bool:
-        """Returns whether the pointer leads to a parameter that the call does not pass."""
-        part, name, *_ = *_steps(pointer), "", ""
-        if part == "args" and _is_index(name) and int(name) < len(self._parameters.positional):
-            name = self._parameters.positional[int(name)]
-        elif part != "kwargs" or name not in self._parameters.keyword:
-            return False
-        return self.is_bound and name not in self._given
 
     def expose(self, pointer: str) -> bool:
         """Rewrites `payload` so that the cluster finds the key itself, and returns whether it does."""
@@ -177,7 +164,7 @@ class Call:
             # JSON would turn a default such as a tuple or an enum into another type.
             default = parameters[name].default
             is_plain = type(default) in (str, int, float, bool, type(None))
-            return [default] if is_plain and self.adds_defaults else []
+            return [default] if is_plain else []
 
         part, step, *_ = *_steps(pointer), "", ""
         if part == "args" and _is_index(step):
@@ -212,12 +199,6 @@ def replaces(job: api.Job | None) -> bool:
     return job is not None and job.deduplication.conflict in _REPLACING
 
 
-def is_exempt(call: Call, job: api.Job, task: Task[..., Any]) -> bool:
-    """Without an edition, a call that omits the argument at the job's pointer is never a duplicate."""
-    is_named = "deduplication_key" in key_names.get(task.module_path, {})
-    return not (job.edition or is_named) and call.omits(job.deduplication.key_pointer)
-
-
 def set_keys(request: api.EnqueueRequest, job: api.Job, task: Task[..., Any]) -> None:
     """Gives the request the keys that the job asks for, in place of those that it has."""
     if not (request.dedup_key or request.concurrency_key or request.fairness_key):
@@ -227,9 +208,8 @@ def set_keys(request: api.EnqueueRequest, job: api.Job, task: Task[..., Any]) ->
     call, shared = Call(task, payload, may_guess=True), job.deduplication.key_pointer
     if not call.is_bound and any([request.dedup_key, request.concurrency_key]):
         return  # The version of the code that has enqueued the task knew its signature.
-    call.adds_defaults = not is_exempt(call, job, task)
     # A wrong guess only delays a call if it concerns a limit, but here it would drop the call.
-    request.dedup_key = Call(task, payload).key(shared) if shared and call.adds_defaults else ""
+    request.dedup_key = Call(task, payload).key(shared) if shared else ""
     for field, pointer in (
         ("concurrency_key", job.concurrency.key_pointer),
         ("fairness_key", job.fairness_pointer),
@@ -254,8 +234,7 @@ def set_start(request: api.EnqueueRequest, job: api.Job) -> None:
     rule = job.deduplication
     if rule.conflict in (rule.REPLACE, rule.AFTER):
         bring_start(request)
-    elif job.edition and rule.conflict not in (rule.DEBOUNCE, rule.REFUSE):
-        # Without an edition, a program may rely on a delay to merge its calls.
+    elif rule.conflict not in (rule.DEBOUNCE, rule.REFUSE):
         shared = "*" if rule.ByteSize() and not rule.key_pointer else ""
         if key := request.dedup_key or shared:
             request.dedup_key = _short(f"{key}@{request.not_before_time.ToJsonString()}")

@@ -26,7 +26,7 @@ from .._errors import Error
 from .._jobs import Jobs, definition
 from .._nodes import Credentials
 from .._values import decode
-from . import _handler, _jobs, _keys, _tasks
+from . import _handler, _jobs, _keys, _tasks, _zones
 from . import _results as results
 from ._outbox import Outbox
 
@@ -37,8 +37,7 @@ _DEFAULTS = {
     "TIMEOUT": 2,
     "IMPORTS": [],
     "JOBS": {},
-    "EDITION": None,
-    "SHARE_LOOP": None,
+    "SHARE_LOOP": True,
 }
 _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]{0,127}")
 #: Django creates a backend for each thread, but a process needs only one client for the same options.
@@ -130,6 +129,12 @@ class CarillonBackend(BaseTaskBackend):
 
     def jobs(self) -> Jobs:
         """Imports the project's tasks, and returns their jobs."""
+        jobs = self.declared_jobs()
+        _zones.add_default(jobs)
+        return jobs
+
+    def declared_jobs(self) -> Jobs:
+        """Like `jobs`, but a schedule has a time zone only if the code names one."""
         self._import_tasks()
         jobs = Jobs(self.options["NAME"])
         for task in self._sorted_tasks():
@@ -165,7 +170,7 @@ class CarillonBackend(BaseTaskBackend):
         options, known = self.options, [*_DEFAULTS, *_CONNECTION]
         if not apps.is_installed("carillon.django"):
             yield 'add "carillon.django" to INSTALLED_APPS'
-        for key in sorted(options.keys() - known):
+        for key in sorted(options.keys() - {*known, "EDITION"}):
             yield f"unknown option {key!r}: use one of {', '.join(known)}"
         if not (isinstance(options["NAME"], str) and _NAME.fullmatch(options["NAME"])):
             yield f"invalid NAME {options['NAME']!r}: set it to the application's name, such as 'shop'"
@@ -178,8 +183,8 @@ class CarillonBackend(BaseTaskBackend):
             yield f"invalid TIMEOUT {options['TIMEOUT']!r}: use a positive number of seconds"
         if not isinstance(options["IMPORTS"], (list, tuple)):
             yield f"invalid IMPORTS {options['IMPORTS']!r}: use a list of modules"
-        if options["EDITION"] not in (None, 2027):
-            yield f"invalid EDITION {options['EDITION']!r}: use the number 2027"
+        if options.get("EDITION") not in (None, 2027):
+            yield f"invalid EDITION {options['EDITION']!r}: use the number 2027, or omit the option"
 
     @_tasks.importing()
     def _import_tasks(self) -> None:

@@ -2,14 +2,13 @@ import contextlib
 from argparse import ArgumentParser
 from typing import Any
 
-from django.conf import settings
 from django.core.management.base import CommandError
 from django.db import DatabaseError
 
 from .... import api
 from ...._errors import Error, FailedPrecondition
 from ...._jobs import Jobs
-from ..._jobs import lacks_zone
+from ... import _zones
 from ...backend import CarillonBackend
 from .._base import BackendCommand
 
@@ -30,9 +29,13 @@ class Command(BackendCommand):
         )
 
     def run(self, backend: CarillonBackend, options: dict[str, Any]) -> None:
-        jobs = backend.jobs()
+        jobs = backend.declared_jobs()
+        if texts := list(_zones.moves(backend.outbox.client, jobs)):
+            advice = 'Nothing was changed. To choose for all tasks, add "timezone" to JOBS.'
+            raise CommandError("\n".join([*texts, advice]))
+        _zones.add_default(jobs)
         prune, orphan = not options["no_prune"], options["orphan"]
-        if prune and not orphan and any(one.job.edition for one in jobs):
+        if prune and not orphan:
             # The cluster does not know the tasks that wait in the database.
             _refuse_orphans(backend, jobs)
         try:
@@ -45,12 +48,6 @@ class Command(BackendCommand):
             raise
         for text in _orphans(backend, items):
             self.stderr.write(f"warning: {text}")
-        unzoned = [one.job.name for one in jobs if any(map(lacks_zone, one.schedules))]
-        if unzoned and settings.TIME_ZONE not in ("UTC", "Etc/UTC"):
-            self.stderr.write(
-                f"warning: the schedules of {', '.join(unzoned)} default to UTC, not to TIME_ZONE "
-                f'({settings.TIME_ZONE}): set "EDITION": 2027, or add "timezone" to JOBS'
-            )
         changed = [one for one in items if one.change != _Item.UNCHANGED]
         for item in changed:
             change = _Item.Change.Name(item.change).lower()
