@@ -115,18 +115,18 @@ class DockerLauncher(DockerTest):
     def test_a_container_that_is_stopped_from_outside_is_interrupted(self):
         for verb in "stop", "kill":
             with self.subTest(verb):
-                job = self.start_waiting("--on-lost", "repeat")
+                job = self.start_waiting()
                 self.docker(verb, self.docker("ps", "--quiet"))
                 self.assert_interrupted_and_repeated(job)
 
     def test_a_restart_of_dockerd_is_an_interruption(self):
-        job = self.start_waiting("--on-lost", "repeat")
+        job = self.start_waiting()
         end(self.dockerd)
         self.start_dockerd()
         self.assert_interrupted_and_repeated(job)
 
     def test_a_killed_client_is_an_interruption(self):
-        job = self.start_waiting("--on-lost", "repeat")
+        job = self.start_waiting()
         name = self.docker("ps", "--format", "{{.Names}}")
         client = int(output("pgrep", "--full", f"^docker run --name {name} "))
         self.assertIn(self.host, Path(f"/proc/{client}/environ").read_text())

@@ -327,7 +327,7 @@ class Interruptions(unittest.TestCase):
         run.end("CANCELLED")
 
     def test_eviction_and_deletion_use_no_retry(self):
-        run = Run("echo up; sleep 600", "--edition=2027", "--retries=0")
+        run = Run("echo up; sleep 600", "--retries=0")
         name = run.started()["metadata"]["name"]
         eviction = {"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": name}}
         path = f"/api/v1/namespaces/{NAMESPACE}/pods/{name}/eviction"

@@ -13,7 +13,8 @@ ETL = (
     "test_steps_share_files_and_conditions_skip_empty_days_and_backfills"
 )
 EDITION = Tested(
-    "InteropTests/handlers/test_editions.py:test_the_edition_decides_whether_a_script_stops"
+    "InteropTests/handlers/test_defaults.py:"
+    "test_a_script_stops_at_its_first_failed_line_however_it_is_defined"
 )
 VALUES = "StateMachineTests/StepValueTests.swift:"
 OWN_SETTINGS = PARTS + "a_step_has_its_own_process_settings"

@@ -172,7 +172,7 @@ class Flows(FlowCase):
         self.host("hv1")
         steps = [
             {"name": "work", "command": "echo one; echo two >&2; sleep 600"},
-            {"name": "tidy", "command": "echo three", "when": "ALWAYS"},
+            {"name": "tidy", "command": "echo three", "when": "ALWAYS", "undoesAll": True},
         ]
         self.api.ok("POST", "/jobs", {"name": "joint", "steps": steps, "target": {"mode": "ALL"}})
         run = self.follow("run", "joint")
@@ -201,17 +201,12 @@ class Steps(FlowCase):
         module = write(self.folder / "m", (files or {}) | {"module.json": manifest})
         self.ctl("module", "apply", module)
 
-    def test_a_step_that_would_be_skipped_unexpectedly_causes_a_warning(self):
-        cases = [
-            ("a allow-failure", "c:a,b", False),
-            ("a allow-failure", "c:b", False),
-            ("a", "c:b", True),
-            ("a", "c:b when=failure", False),
-        ]
-        for index, (first, last, warns) in enumerate(cases):
-            steps = [f"--step={step} -- true" for step in (first, "b:a when=failure", last)]
-            said = self.ctl("job", "create", f"f{index}", *steps).stderr
-            self.assertEqual("the step never runs" in said, warns, (first, last))
+    def test_a_skipped_failure_step_does_not_hold_back_the_steps_that_need_it(self):
+        self.host("hv1")
+        steps = "a -- true", "b:a when=failure undoes=none -- true", "c:b -- echo reached"
+        made = self.ctl("job", "create", "f", *(f"--step={step}" for step in steps))
+        self.assertEqual(made.stderr, "")
+        self.assertIn("c | reached", self.ctl("run", "f", "--follow").stdout)
 
     def test_every_kind_of_handler_gets_its_host_its_item_and_nested_results(self):
         kinds = {"py": ".py#run", "ts": ".ts", "sh": ".sh"}
@@ -273,10 +268,11 @@ class Steps(FlowCase):
         steps = [
             {"name": "work", "command": work},
             {"name": "next", "needs": ["work"], "command": f"echo next >> {trace}"},
-            {"name": "alert", "when": "failure", "command": alert},
+            {"name": "alert", "when": "failure", "undoes": "all", "command": alert},
             {
                 "name": "tidy",
                 "when": "always",
+                "undoes": "all",
                 "needs": ["alert"],
                 "command": f"echo tidy $CARILLON_OUTCOME >> {trace}",
             },

@@ -32,36 +32,21 @@ class ContextTests(Case):
             """
         self.check(self.attempt("a.mts", {"a.mts": source}, *self.FLAGS, config={"a": 1}))
 
-    def test_node_keeps_large_integers_on_request_and_otherwise_warns(self):
+    def test_node_gets_only_large_integers_as_bigint(self):
         large = 2**60 + 1
         payload = [large, -large, 2**53 - 1, 0.1234567890123456, f'"{large}', {"startsWith": 1}]
-        function = "(c) => (c.emit('a.b', c.payload), [typeof c.payload[2], c.payload, c.config.a])"
-
-        def attempt(file, source, payload=payload, a=large):
+        kinds = ["bigint", "bigint", "number", "number", "string", "object"]
+        result = "[c.payload.map((one) => typeof one), c.payload, c.config.a]"
+        function = f"(c) => (c.emit('a.b', c.payload), {result})"
+        for file, source in [
+            ("a.ts", f"export const go = {function}"),
+            ("a.cjs", f"module.exports = {{ go: {function} }}"),
+        ]:
             flags = "--payload", json.dumps(payload)
-            return self.attempt(f"{file}#go", {file: source}, *flags, config={"a": a})
-
-        for end in [
-            attempt("a.ts", f"export const exactIntegers = true, go = {function}"),
-            attempt("a.cjs", f"module.exports = {{ go: {function}, exactIntegers: true }}"),
-        ]:
-            self.assertEqual(end["result"], ["number", payload, large])
+            end = self.attempt(f"{file}#go", {file: source}, *flags, config={"a": large})
+            self.assertEqual(end["result"], [kinds, payload, large])
             self.assertEqual(end["events"][0]["payload"], payload)
-            self.assertNotIn("2^53", end["log"])
-        for values, warns in (payload, True), (payload[2:], False):
-            end = attempt("a.mjs", "export const go = (c) => typeof c.payload[0]", values, 1)
-            self.assertEqual((end["result"], "2^53" in end["log"]), ("number", warns))
-
-    def test_edition_2027_has_exact_integers(self):
-        for keys, top, kind in [
-            ({"edition": 2027}, "", "bigint"),
-            ({"exactIntegers": True}, "", "bigint"),
-            ({"edition": 2027, "exactIntegers": False}, "", "number"),
-            ({"edition": 2027}, "export const exactIntegers = false", "number"),
-        ]:
-            files = {"a.mjs": f"{top}\nexport default (c) => [typeof c.payload, c.payload]"}
-            result = self.result("a.mjs", files, "--payload", 2**60 + 1, **keys)
-            self.assertEqual((result[0], result[1] == 2**60 + 1), (kind, kind == "bigint"), keys)
+            self.assertNotIn("warning", end["log"])
 
     def test_python(self):
         source = """

@@ -119,7 +119,7 @@ class Inventories(NodeCase):
 
     def selected(self, selector):
         flags = ["--on", selector] if selector else []
-        flags += "--edition", "2027", "--target", "all", "--dry-run", "-o", "json"
+        flags += "--target", "all", "--dry-run", "-o", "json"
         (part,) = json.loads(self.ctl("run", *flags, "--", "true").stdout)["plan"]["parts"]
         self.assertNotIn("omittedHosts", part)
         return {host["name"] for host in part.get("hosts", [])}

@@ -200,15 +200,15 @@ class Parameters(NodeCase):
         self.api.ok("POST", f"/executions/{lease['execution']}:cancel", {})
         self.assertEqual(self.api.ok("POST", f"{session}:lease", {}).get("leases", []), [])
 
-        # A worker of release 0.4.0 has this feature, but does not validate all values.
+        # A worker with only this feature does not validate all values.
         self.api.ok("POST", f"{session}:close", {})
         hello |= {"capabilities": {"features": ["parameters"]}}
         session = "/sessions/" + self.api.ok("POST", "/sessions", hello)["welcome"]["session"]
         self.assertEqual(leases("mail"), 0)
 
-    def test_the_leader_validates_inherited_values_for_an_earlier_worker(self):
+    def test_the_leader_validates_inherited_values_for_a_worker_that_cannot(self):
         self.ctl("job", "create", "plain", "--handler", "h", "--queue", "q")
-        flow = {"name": "flow", "event": "m.go", "payloadSchema": SCHEMA, "inheritValues": True}
+        flow = {"name": "flow", "event": "m.go", "payloadSchema": SCHEMA}
         self.ctl(
             "module",
             "apply",

@@ -22,7 +22,7 @@ class Definitions(NodeCase):
             "drain on=lb1 timeout=2m retries=0 -- lbctl drain",
             f"up:drain allow-failure -- @{script}",
             'each=part:up for-each=/payload/x parallel=2 {"x": [1, 2]}',
-            "back when=always -- lbctl add",
+            "back when=always undoes=all -- lbctl add",
         ]
         flags = "--user app --shell /bin/bash --on role=web --target all --wave 25% --canary 1"
         made = self.ctl("job", "create", "f", *flags.split(), *(f"--step={one}" for one in steps))

@@ -13,7 +13,7 @@ class StepValues(NodeCase):
         self.worker("h1", "--label", "host=h1", "--worker-path", PATH)
 
     def create(self, name, **keys):
-        self.api.ok("POST", "/jobs", {"name": name, "edition": 2027} | keys)
+        self.api.ok("POST", "/jobs", {"name": name} | keys)
 
     def test_a_job_can_write_outputs_however_it_is_run(self):
         self.create("write", command=WRITE)

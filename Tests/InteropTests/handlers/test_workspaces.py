@@ -34,7 +34,7 @@ class Workspaces(NodeCase):
         steps = [
             "write -- touch first",
             "gate:write",
-            "end when=always -- echo lost=$CARILLON_WORKSPACE_LOST",
+            "end when=always undoes=all -- echo lost=$CARILLON_WORKSPACE_LOST",
         ]
         self.ctl("job", "create", "f", "--workspace", *(f"--step={one}" for one in steps))
         run = self.execute("f")

@@ -105,7 +105,9 @@ class Commands:
 
     def test_outputs_of_a_failed_step_reach_its_cleanup_as_data(self):
         write = """a -- echo 'vm=$(echo no) "x' >"$CARILLON_OUTPUT"; printf unfinished; exit 3"""
-        run = Run("", "--step", write, "--step", 'b when=always -- echo "[$vm]"', *self.via())
+        run = Run(
+            "", "--step", write, "--step", 'b when=always undoes=all -- echo "[$vm]"', *self.via()
+        )
         run.end("FAILED")
         self.assertRegex(run.log(), r'(?s)unfinished\n.*\[\$\(echo no\) "x\]')
 
@@ -310,10 +312,10 @@ class Requests(Case):
     def test_dropped_connection_is_repeated_as_often_as_the_job_allows(self):
         retry, lost = ("--retries=1", "--retry-delay=10ms"), ("LOST", "INTERRUPTED")
         cases = [
-            ((), "FAILED", [lost]),
-            (retry, "FAILED", [lost] * 2),
+            (("--on-lost=fail",), "FAILED", [lost]),
+            (("--lost-limit=2",), "FAILED", [lost] * 2),
             ((*retry, "--on-lost=fail"), "FAILED", [lost]),
-            # Jobs of release 0.5.0 list the exit code of curl.
+            # A job can list the exit code of curl.
             ((*retry, "--final-exit-code=52"), "FAILED", [lost]),
             ((*retry, "--success-exit-code=52"), "COMPLETED", [("COMPLETED", None)]),
         ]
@@ -328,8 +330,8 @@ class Requests(Case):
         flags = "--with=timeout=1s", "--retries=1", "--final-exit-code=28"
         self.assertEqual(Run(f"POST {web.url}/hang", *HTTP, *flags).end("FAILED")["attempt"], 1)
 
-    def test_edition_repeats_a_dropped_request_without_a_retry(self):
-        run = Run(f"POST {web.url}/drop", *HTTP, "--edition=2027")
+    def test_dropped_request_is_repeated_without_a_retry(self):
+        run = Run(f"POST {web.url}/drop", *HTTP)
         run.until("the second attempt", lambda found: found.get("attempt", 0) > 1)
         cluster.ctl("execution", "cancel", run.id, statuses=None)
         run.until("the end", lambda found: "endTime" in found)

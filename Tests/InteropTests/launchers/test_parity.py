@@ -100,7 +100,7 @@ def setUpModule():
 
 def save(job, statuses=(0,)):
     """Returns the warnings or the error. The value None removes a key."""
-    job = {"edition": 2027, "user": "remote"} | job
+    job = {"user": "remote"} | job
     text = json.dumps({key: value for key, value in job.items() if value is not None})
     command = PREFIX / "bin/clusterctl", "job", "apply", "-f", "-"
     return cluster.run(*command, stdin=text, statuses=statuses).stderr
@@ -381,8 +381,8 @@ DIFFERENCES = [
     ({"resources": {"memoryBytes": "1GiB"}}, "do not limit commands on the SSH host 'far'"),
     ({"resources": {"memoryBytes": "1GiB", "strict": True}}, FAILS + "'memory'"),
     ({"on": None, "isolation": "sandbox"}, "'far'.* left out: unable to run the job"),
-    ({"on": None, "edition": None}, LEFT_OUT + "reached over SSH"),
-    ({"on": "role != db", "edition": None, "target": None}, LEFT_OUT + "reached over SSH"),
+    ({"on": None, "sshHosts": False}, LEFT_OUT + "reached over SSH"),
+    ({"on": "role != db", "sshHosts": False, "target": None}, LEFT_OUT + "reached over SSH"),
     ({"successExitCodes": [255]}, "a lost SSH connection counts as a success.*expectReboot"),
 ]
 
