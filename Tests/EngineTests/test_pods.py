@@ -200,7 +200,7 @@ class Commands(unittest.TestCase):
         cluster.ctl("queue", "create", "flows", statuses=None)
         old = start_worker("flows", "old")
         steps = 'a -- echo n=5 >"$CARILLON_OUTPUT"', "b:a -- echo up; sleep 9; echo got $n"
-        run = Run("", "--queue=flows", *(f"--step={step}" for step in steps))
+        run = Run("", "--queue=flows", "--may-move", *(f"--step={step}" for step in steps))
         until("the second step runs", lambda: "up" in run.log().split())
         old.stop()
         self.addCleanup(start_worker("flows", "new").stop)
