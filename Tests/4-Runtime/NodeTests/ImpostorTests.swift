@@ -207,7 +207,7 @@ import Units
 extension TestClient {
   /// Opens the stream on which a node sends its messages. Returns OK if it is accepted, otherwise how
   /// it ended.
-  fileprivate func openPeerStream(_ address: Address, _ metadata: Metadata, path: String)
+  func openPeerStream(_ address: Address, _ metadata: Metadata, path: String)
     async throws -> Status
   {
     try await loop.flatSubmit { [loop, options] in

@@ -99,11 +99,10 @@ struct PulseThreadTests {
     try await cluster.shutDown()
   }
 
-  @Test func streamsFollowUpgradesAddressesAndMembership() async throws {
-    let cluster = try await NodeCluster.start(3) { $0.usesPulses = $0.name != "n3" }
-    try await cluster.waitForPulseStreams([1, 1, 0])
+  @Test func streamsFollowRestartsAddressesAndMembership() async throws {
+    let cluster = try await NodeCluster.start(3)
+    try await cluster.waitForPulseStreams([2, 2, 2])
     await cluster.stop(2)
-    cluster.options[2].usesPulses = true
     try await cluster.start(2)
     try await cluster.waitForPulseStreams([2, 2, 2])
 

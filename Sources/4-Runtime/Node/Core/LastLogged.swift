@@ -7,6 +7,8 @@ struct LastLogged {
   var streamRefusal: String?
   /// Why a node could not join.
   var joinRefusal: String?
+  /// Why workers were refused. They try again all the time.
+  var workerRefusals = LoggedReasons()
   /// The ID of a foreign cluster that responded at a configured address.
   var otherCluster: String?
   /// When a failed authentication was last logged.

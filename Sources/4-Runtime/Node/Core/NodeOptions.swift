@@ -32,8 +32,6 @@ public struct NodeOptions: Sendable {
   /// The versions that the node claims to support. Only tests change them.
   package var peerVersion = Handshake.version
   package var machineVersion = StateMachine.newestVersion
-  /// Only tests turn pulses off, to imitate an earlier release.
-  package var usesPulses = true
   /// The release of the software, for the status.
   public var version: String
   /// Worker slots of this node, for the status only.

@@ -58,8 +58,8 @@ extension Node {
     }
     // The pulse thread watches the loop only while it has somebody to send pulses to.
     let isBlocked =
-      peers.pulses.activity.takeWork() * 4 < duration && options.usesPulses
-      && peers.links.contains(where: \.acceptsPulses)
+      peers.pulses.activity.takeWork() * 4 < duration
+      && peers.links.contains(where: \.hasBeenAccepted)
     // Messages that arrived during the stall are still unread, so that time must not count as
     // silence.
     step(.stalled(duration, isBlocked: isBlocked))

@@ -51,6 +51,26 @@ final class JoinAttempt {
     guard !isOver else { return }
     let connection = connections[next % connections.count]
     connection.connect()
+    // An old cluster would add this node as a member, although the two cannot work together.
+    connection.unary(
+      Methods.PeerService.join.path, Internal.JoinRequest(onlyAsks: true).encoded(),
+      deadline: turn.now + .seconds(5)
+    ) { [weak self] reply in
+      guard let self, !isOver else { return }
+      guard reply.status.isOK, let answer = try? Internal.JoinResponse(decoding: reply.message)
+      else {
+        explain(reply, from: connection)
+        return retry()
+      }
+      guard let objection = PeerVersions.objection(to: answer) else {
+        return sendRequest(over: connection)
+      }
+      log("the node at \(connection.address) \(objection)", connection.address, passes: false)
+      retry()
+    }
+  }
+
+  private func sendRequest(over connection: ClientConnection) {
     request.clock = Clock.now.microseconds
     connection.unary(
       Methods.PeerService.join.path, request.encoded(), deadline: turn.now + .seconds(5)
@@ -68,6 +88,10 @@ final class JoinAttempt {
       return completion(response)
     }
     explain(reply, from: connection)
+    retry()
+  }
+
+  private func retry() {
     next += 1
     // Tries every address once in quick succession, then backs off.
     var wait = TimeSpan.milliseconds(20)

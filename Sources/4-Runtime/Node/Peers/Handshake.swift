@@ -1,13 +1,11 @@
 import GRPC
-import StateMachine
 import Units
 
 /// Metadata of a stream between nodes: which node opened it, and which node it is meant for.
 struct Handshake: Hashable, Sendable {
   /// The version of the messages between nodes. Nodes with another version are refused.
   static let version: UInt32 = 3
-  /// The response header with which a node announces that it accepts pulses. Releases before 0.4.0 do not
-  /// send it.
+  /// A node of release 0.6.0 sends pulses only to a peer that accepts its stream with this header.
   static let pulsesHeader = "carillon-pulses"
 
   var cluster: ClusterID
@@ -16,7 +14,7 @@ struct Handshake: Hashable, Sendable {
   var to: NodeID
   /// The sender's own address, since the configuration here may not contain the sender yet.
   var address: String
-  /// The sender's `Node.addressIndex`. Zero if it runs release 0.5.0 or older.
+  /// The sender's `Node.addressIndex`.
   var addressIndex: LogIndex
   var versions: PeerVersions
 
@@ -36,7 +34,7 @@ struct Handshake: Hashable, Sendable {
   var metadata: Metadata {
     var metadata = Metadata()
     metadata.add("carillon-peer-version", String(versions.protocolVersion))
-    metadata.add("carillon-machine-version", String(versions.machineVersion))
+    metadata.add(PeerVersions.machineHeader, String(versions.machineVersion))
     metadata.add("carillon-cluster", cluster.description)
     metadata.add("carillon-from", String(from.rawValue))
     metadata.add("carillon-incarnation", incarnation.description)
@@ -84,52 +82,6 @@ struct Handshake: Hashable, Sendable {
       return """
         node \(from) has a different data directory (\(incarnation)) than the one it joined \
         with (\(known)): a wiped node must join again as a new member
-        """
-    }
-    return nil
-  }
-}
-
-/// The versions that a node supports. Nodes with different protocol versions do not talk to each
-/// other. A node that cannot read the state version that the cluster writes cannot be a member.
-struct PeerVersions: Hashable, Sendable {
-  /// The version of the messages between nodes.
-  var protocolVersion = Handshake.version
-  /// The newest version of the state that the node can read and write.
-  var machineVersion = StateMachine.newestVersion
-
-  init(
-    protocolVersion: UInt32 = Handshake.version,
-    machineVersion: UInt32 = StateMachine.newestVersion
-  ) {
-    self.protocolVersion = protocolVersion
-    self.machineVersion = machineVersion
-  }
-
-  /// Returns nil if a field is missing or not a number.
-  init?(_ metadata: Metadata) {
-    guard let protocolVersion = metadata["carillon-peer-version"].flatMap({ UInt32($0) }),
-      let machineVersion = metadata["carillon-machine-version"].flatMap({ UInt32($0) })
-    else { return nil }
-    self.init(protocolVersion: protocolVersion, machineVersion: machineVersion)
-  }
-
-  /// Returns the reason why a node with these versions cannot talk to a node with the versions
-  /// `own`, whose cluster writes machine version `inForce`. Returns nil if it can.
-  func rejection(own: PeerVersions, inForce: UInt32) -> String? {
-    if protocolVersion != own.protocolVersion {
-      let age = protocolVersion < own.protocolVersion ? "older" : "newer"
-      return
-        """
-        the connecting node is \(age): it uses peer protocol version \(protocolVersion), but \
-        the receiving node uses version \(own.protocolVersion); run the same release on both \
-        nodes
-        """
-    }
-    if machineVersion < inForce {
-      return """
-        the connecting node is too old: it supports machine versions up to \(machineVersion), \
-        but the cluster uses version \(inForce); upgrade it to the cluster's release
         """
     }
     return nil

@@ -89,7 +89,7 @@ extension Node {
     let link = PeerLink(
       peer, at: address, turn: turn, limit: options.limits.peerBytes,
       security: security(toward: recordedName(of: peer)),
-      electionTimeout: options.electionTimeout,
+      electionTimeout: options.electionTimeout, versions: options.versions,
       handshake: { [unowned self] in handshake(to: peer).metadata })
     link.onLost = { [weak self] link in self?.connectionLost(link.peer) }
     link.onDropped = { [weak self] link in self?.step(.peerUnreachable(link.peer)) }
@@ -97,6 +97,14 @@ extension Node {
       self?.logger.warning(
         "closed a connection to a peer because of a checksum mismatch",
         metadata: ["peer": "\(self?.name(of: link.peer) ?? "")"])
+    }
+    link.onTooOld = { [weak self] link, objection in
+      guard let self, link.lastRefusal != objection else { return }
+      link.lastRefusal = objection
+      let peer = name(of: link.peer)
+      logger.warning(
+        "not sending to a peer because its release is too old",
+        metadata: ["peer": "\(peer)", "why": "\(peer) \(objection)"])
     }
     link.onState = { [weak self] link, refusal in
       guard let self else { return }
@@ -238,7 +246,8 @@ extension Node {
     peers.inbound.updateValue(inbound, forKey: peer)?.call.finish()
     step(.peerVersion(peer, handshake.versions.machineVersion))
     var headers = Metadata()
-    if options.usesPulses { headers.add(Handshake.pulsesHeader, "1") }
+    headers.add(Handshake.pulsesHeader, "1")
+    headers.add(PeerVersions.machineHeader, String(options.machineVersion))
     call.sendMetadata(headers)
     call.widenWindow()
     let isMember = configuration.configuration.member(peer) != nil

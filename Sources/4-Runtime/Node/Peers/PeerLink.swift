@@ -9,7 +9,8 @@ import Units
 /// delay a heartbeat.
 ///
 /// The connection reconnects automatically, and opens a new stream each time. Messages are not
-/// queued while there is no connection, because Raft resends what matters.
+/// queued while there is no connection, because Raft resends what matters. Nothing is sent on a new
+/// connection until the peer's release is known, because an old node would store what it receives.
 final class PeerLink {
   let peer: NodeID
   let address: Address
@@ -17,13 +18,16 @@ final class PeerLink {
   let limit: Int
   private let turn: Turn
   let options: ClientOptions
+  private let versions: PeerVersions
   private let handshake: () -> Metadata
   private let connection: ClientConnection
   private let callConnections = CallConnections()
   private var stream: ClientCall?
   private var isAccepted = false
-  /// Whether the peer announced that it accepts pulses when it last accepted the stream.
-  private(set) var acceptsPulses = false
+  /// Whether the peer has ever accepted a stream of this link, and therefore receives pulses.
+  private(set) var hasBeenAccepted = false
+  /// Whether the current connection is known to lead to a release that this build works with.
+  private(set) var isPeerSupported = false
   private var isClosed = false
   /// The number of the newest stream; events of older ones are ignored.
   private var streamNumber = 0
@@ -51,22 +55,25 @@ final class PeerLink {
   var onDropped: ((PeerLink) -> Void)?
   /// Called when the stream is ready, the connection breaks, or the peer rejects the handshake.
   var onState: ((PeerLink, _ refusal: Status?) -> Void)?
+  /// Called when the peer's release turns out to be too old, with the result of `PeerVersions.objection`.
+  var onTooOld: ((PeerLink, _ objection: String) -> Void)?
   /// Called when received bytes do not match their checksum.
   var onAltered: ((PeerLink) -> Void)?
-  /// The last logged reason why the peer refused the stream.
+  /// The last logged reason why the peer refused the stream, or why the stream is not used.
   var lastRefusal: String?
   /// The last logged reason why there is no connection.
   var loggedFailure: String?
 
   init(
     _ peer: NodeID, at address: Address, turn: Turn, limit: ByteCount, security: ClientSecurity,
-    electionTimeout: TimeSpan, handshake: @escaping () -> Metadata
+    electionTimeout: TimeSpan, versions: PeerVersions, handshake: @escaping () -> Metadata
   ) {
     self.peer = peer
     self.address = address
     self.turn = turn
     self.limit = Int(limit.rawValue)
     options = PeerLink.options(security, electionTimeout: electionTimeout)
+    self.versions = versions
     self.handshake = handshake
     connection = ClientConnection(turn: turn, address: address, options: options)
     connection.onEvent = { [weak self] event in self?.handle(event) }
@@ -149,7 +156,7 @@ final class PeerLink {
 
   /// Returns the stream, or nil if a message of `size` bytes has to be dropped.
   private func streamWithRoom(for size: Int) -> ClientCall? {
-    guard let stream, stream.bufferedBytes + size <= limit else {
+    guard let stream, isPeerSupported, stream.bufferedBytes + size <= limit else {
       reportDropped()
       return nil
     }
@@ -191,6 +198,7 @@ final class PeerLink {
     onLost = nil
     onDropped = nil
     onState = nil
+    onTooOld = nil
     onAltered = nil
     connection.close()
     callConnections.close()
@@ -215,6 +223,7 @@ final class PeerLink {
     switch event {
     case .connected:
       wasReady = true
+      isPeerSupported = false
       attemptEnded(nil)
       callConnections.connect()
       openStream()
@@ -225,6 +234,7 @@ final class PeerLink {
     case .disconnected(let reason):
       attemptEnded(wasReady ? nil : reason)
       wasReady = false
+      isPeerSupported = false
       let mayBeDead =
         switch reason {
         case .endOfFile, .reset: hasUnfinishedStream
@@ -264,8 +274,37 @@ final class PeerLink {
 
   private func streamAccepted(_ number: Int, _ metadata: Metadata) {
     guard !isClosed, number == streamNumber, stream != nil else { return }
-    isAccepted = true
-    acceptsPulses = metadata[Handshake.pulsesHeader] != nil
+    guard let version = metadata[PeerVersions.machineHeader].flatMap({ UInt32($0) }) else {
+      return askForRelease(number)
+    }
+    useStream(unless: versions.objection(to: version))
+  }
+
+  /// Finds out whether a peer that announces no version runs release 0.6.0 or an older one.
+  private func askForRelease(_ number: Int) {
+    guard !isClosed, number == streamNumber, stream != nil else { return }
+    connection.unary(
+      Methods.PeerService.join.path, Internal.JoinRequest(onlyAsks: true).encoded(),
+      deadline: turn.now + .seconds(2)
+    ) { [weak self] reply in
+      let answer = reply.status.isOK ? try? Internal.JoinResponse(decoding: reply.message) : nil
+      // Deferred, because the reply may arrive during `repeatHeartbeat`.
+      self?.turn.eventLoop.assumeIsolated().scheduleTask(in: .milliseconds(answer == nil ? 50 : 0))
+      { [weak self] in
+        guard let self, !isClosed, number == streamNumber, stream != nil else { return }
+        guard let answer else { return askForRelease(number) }
+        useStream(unless: PeerVersions.objection(to: answer))
+      }
+    }
+  }
+
+  /// The stream to an old node stays open and unused. The node's upgrade ends the connection.
+  private func useStream(unless objection: String?) {
+    if let objection {
+      onTooOld?(self, objection)
+      return
+    }
+    (isPeerSupported, isAccepted, hasBeenAccepted) = (true, true, true)
     onState?(self, nil)
   }
 

@@ -7,14 +7,10 @@ import Units
 /// The event loop's part in pulses: it tells the pulse thread what to send, and receives the pulses of
 /// other nodes.
 extension Node {
-  /// Called when a peer has accepted this node's Raft stream, and so revealed whether it knows pulses.
+  /// Called when a peer has accepted this node's Raft stream.
   func updatePulseLink(beside link: PeerLink) {
     let (handshake, address, options) = (handshake(to: link.peer), link.address, link.options)
-    if link.acceptsPulses, self.options.usesPulses {
-      peers.pulses.run { $0.connect(handshake, at: address, options: options) }
-    } else {
-      peers.pulses.run { $0.disconnect(handshake.to) }
-    }
+    peers.pulses.run { $0.connect(handshake, at: address, options: options) }
   }
 
   func updatePulseRole() {

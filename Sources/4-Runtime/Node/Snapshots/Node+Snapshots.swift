@@ -88,7 +88,8 @@ extension Node {
   func sendSnapshot(_ id: CheckpointID, to peer: NodeID, term: Term, _ meta: SnapshotMeta) {
     guard snapshots.senders[peer] == nil else { return }
     guard let checkpoint = snapshots.checkpoints[id], let manifest = checkpoint.manifest,
-      let link = peers.link(peer), let reader = try? SnapshotReader(directory: checkpoint.directory)
+      let link = peers.link(peer), link.isPeerSupported,
+      let reader = try? SnapshotReader(directory: checkpoint.directory)
     else { return step(.snapshotSent(to: peer, nil)) }
     snapshots.checkpoints[id]?.streams += 1
     logger.info(

@@ -60,6 +60,10 @@ final class WorkStream {
           "message", .fieldInvalid,
           "the message is empty: set one of its fields, such as hello or beat")
       }
+      if case .hello(let hello) = message, let refusal = hello.refusalOfOldRelease {
+        node.logRefusedWorker(refusal.message)
+        throw refusal
+      }
       let refusal = context.refusal(of: bytes, Methods.WorkerService.work)
       if let refusal, !message.hasResult { throw refusal }
       if case .hello(let hello) = message { return try handleHello(hello) }
