@@ -134,8 +134,6 @@ struct AddressBook {
     }
     let state: State =
       switch code {
-      // Nodes before release 0.5.0 cannot identify their cluster, so only the user can vouch for them.
-      case .unimplemented where index < given: .healthy
       case .deadlineExceeded: .silent
       case .unauthenticated where states[index].isMember: .refusing
       default: .down

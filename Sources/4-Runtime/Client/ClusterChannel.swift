@@ -105,11 +105,10 @@ public final class ClusterChannel {
     }
     guard watch == nil, turn.now >= nextProofTime else { return }
     nextProofTime = turn.now + .seconds(5)
-    // No call waits for the proof. Only release 0.5.0 sends a tag here, and if it needs the token,
-    // it would audit the proof as a failed authentication.
+    // No call waits for the proof.
     let current = preferred
     connection(current).identify(within: .seconds(4), isProbe: false) { [weak self] own in
-      guard let self, let own, own.tag.isEmpty || options.token == nil,
+      guard let self, let own,
         book.cluster.isEmpty ? book.identify(own.cluster, at: current) : true,
         let index = book.add(address)
       else { return }

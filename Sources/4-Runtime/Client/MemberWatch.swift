@@ -123,9 +123,8 @@ final class MemberWatch {
     } else {
       channel.book.record(code, from: index, isProof: isProof)
       let isLasting = code == .unimplemented || code == .unauthenticated
-      // Release 0.5.0 audits each proof as a failed authentication. Its upgrade ends the connection.
-      let pause = isProof && code == .unauthenticated ? .minutes(10) : MemberWatch.wait
-      checks[index] = Check(nextTime: channel.turn.now + (isLasting ? pause : .milliseconds(250)))
+      let pause = isLasting ? MemberWatch.wait : .milliseconds(250)
+      checks[index] = Check(nextTime: channel.turn.now + pause)
       if code == .deadlineExceeded { channel.connection(index).renew() }
     }
     channel.updatePreferred()

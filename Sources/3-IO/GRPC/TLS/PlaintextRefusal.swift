@@ -3,7 +3,6 @@ internal import Units
 
 /// The response of a TLS-only server to a plaintext client, in the client's own protocol.
 struct PlaintextRefusal {
-  /// Clients of release 0.3.0 stop retrying only if this text contains "authority".
   static let sentence =
     """
     this node only accepts TLS connections: use --tls-authority FILE for a client, or \

@@ -15,8 +15,6 @@ extension RESTAPI {
       var members = [
         JSON.Member("unreadable", .string(failure.message.prefix(bytes: 2_000).withoutNUL))
       ]
-      // A leader of release 0.1.0 ignores that field, but rejects an event without a name.
-      members.append(JSON.Member("events", .array([.object([])])))
       for key in ["execution", "token"] + (name == "fail" ? ["final"] : []) {
         let text = body[RESTAPI.range(of: "/\(name)/\(key)", in: body)].prefix(64)
         if let value = try? JSON(parsing: Bytes(text)) { members.append(JSON.Member(key, value)) }

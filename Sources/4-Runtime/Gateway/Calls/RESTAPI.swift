@@ -136,7 +136,7 @@ final class RESTAPI: Sendable {
       String(decoding: PercentCoding.decode(bytes: $0).bytes, as: UTF8.self)
     }
     (request.module, request.route) = (names.first ?? "", names.last ?? "")
-    // A node of an earlier release ignores the metadata, and must not publish the event.
+    // The call must never publish its event.
     (request.payload, request.validateOnly) = (body, true)
     options.metadata.add(HookHeaders.rejectedKey, "true")
     _ = try? await node.unary(call.route.method, request.encoded(), options)

@@ -251,16 +251,10 @@ extension Findings {
 
   /// Returns the finding for a member that did not respond to a request for its diagnosis.
   static func unanswered(by name: String, at asker: String, _ status: Status) -> DiagnoseResponse {
-    guard status.code == .unimplemented else {
-      return Finding.bad(
-        "did not send its diagnosis to \(asker): \(reason(status))",
-        "start the node, or restart it if it is hung, and check the network"
-      ).of(name, "member")
-    }
-    return Finding.warning(
-      "the node's release is too old to check its own host", "upgrade the node"
-    ).of(
-      name, "doctor")
+    Finding.bad(
+      "did not send its diagnosis to \(asker): \(reason(status))",
+      "start the node, or restart it if it is hung, and check the network"
+    ).of(name, "member")
   }
 }
 

@@ -10,7 +10,6 @@ enum SilentWorkers {
     period or timeout has passed, or until a job's launcher has stopped them
     """
 
-  /// Nodes of release 0.3.0 find this warning in the leader's status by its opening words, so keep them.
   private static func problem(_ names: [String]) -> String {
     "silent workers hold attempts that may go on without contact: \(Findings.list(names))"
   }

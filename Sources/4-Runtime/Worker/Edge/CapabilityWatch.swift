@@ -9,8 +9,7 @@ import Units
 /// Keeps the cluster informed of what this worker can run. Only used on the event loop.
 ///
 /// Each welcome and each heartbeat response contains the capabilities that the cluster has on
-/// record, unless the cluster is too old to support them. So a newly installed runtime, a cluster
-/// upgrade or a lost message is corrected within one heartbeat.
+/// record. So a newly installed runtime or a lost message is corrected within one heartbeat.
 final class CapabilityWatch {
   /// The runtime probe, or nil while it is running on the thread pool.
   private var probe: RuntimeProbe?

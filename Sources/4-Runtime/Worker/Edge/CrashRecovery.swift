@@ -144,9 +144,7 @@ final class CrashRecovery {
       case .failure(let error):
         let final: [Status.Code] = [.failedPrecondition, .permissionDenied, .invalidArgument]
         guard error.isFromServer, final.contains(error.status.code) else {
-          let isTooOld = error.status.code == .unimplemented
-          let reason = isTooOld ? "the cluster must be upgraded first" : error.status.message
-          return retry(name, after: pause, because: reason)
+          return retry(name, after: pause, because: error.status.message)
         }
         giveUp(name, request.session, because: error.status.message)
       }

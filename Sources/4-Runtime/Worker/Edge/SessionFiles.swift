@@ -18,7 +18,7 @@ struct SessionFiles: Sendable {
     case unreadable
   }
 
-  /// Records accumulate only while the cluster is too old to accept reports, or while a process survives.
+  /// Records accumulate only while the cluster does not accept the reports, or while a process survives.
   private static let maxRecords = 16
 
   let site: WorkerSite

@@ -176,11 +176,3 @@ extension Grant {
     if limits.scratchBytes > 0 { self.limits.append(.scratch) }
   }
 }
-
-extension WorkResponse.Beat {
-  /// Whether the cluster's machine version supports a problem in the worker's heartbeats.
-  var acceptsProblem: Bool {
-    let example = WorkRequest.Beat(problem: "problem").encoded()
-    return WorkRequest.Beat.rules.unsupportedFields(in: example, at: machineVersion).isEmpty
-  }
-}

@@ -38,8 +38,6 @@ public final class WorkerLoop {
   var trials: Trials
   /// The permits of the attempts that were sent to the supervisor, by token.
   var permits: [UInt64: UInt64] = [:]
-  /// Whether the cluster behind the current stream is new enough for `Beat.problem`.
-  private var sendsProblem = false
   private(set) var isClosed = false
   private(set) var state: WorkerState
   private(set) var hello: Hello
@@ -201,10 +199,6 @@ public final class WorkerLoop {
       leases[lease.token] = lease
       watchStarts()
     }
-    if case .beat(let beat) = message.message, !sendsProblem, beat.acceptsProblem {
-      sendsProblem = true
-      if let problem = state.problem { feed(.problem(problem)) }
-    }
     let input = message.input(now: BootClock.now, wall: HostFiles.wallClock())
     capabilities.received(message)
     if case .welcome(let welcome) = message.message { recovery.received(welcome) }
@@ -217,7 +211,6 @@ public final class WorkerLoop {
     if case .beat(let beat) = message.message {
       for order in beat.stops { stops.receive(order, session: state.session) }
       sweepWorkspaces()
-      if beat.machineVersion < 12 { leave(atOnce: true) }
     }
   }
 
@@ -322,7 +315,6 @@ public final class WorkerLoop {
     switch action {
     case .connect:
       capabilities.streamChanged()
-      sendsProblem = false
       server.open()
     case .disconnect: server.abandon()
     case .measure: server.measure()
@@ -331,7 +323,7 @@ public final class WorkerLoop {
     case .send(let message):
       // The cluster must know what the worker can run before it grants any lease.
       if case .credit = message.body { capabilities.announceIfDifferent() }
-      server.send(message.request(hello, problem: sendsProblem ? state.problem : nil))
+      server.send(message.request(hello, problem: state.problem))
     case .fetch(let bundle): fetch(bundle)
     case .start(let grant, let deadline): start(grant, deadline)
     case .command(let command): self.command(command)

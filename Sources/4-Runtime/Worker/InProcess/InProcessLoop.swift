@@ -29,8 +29,7 @@ package final class InProcessLoop {
   private var timer: (task: Scheduled<Void>, due: Monotonic)?
   /// The number of rejections so far, or nil once a session has been opened.
   private var refusals: Int? = 0
-  /// The capabilities that the cluster just reported. A cluster that is too old to support
-  /// capabilities reports none.
+  /// The capabilities that the cluster just reported.
   private var knownCapabilities: Capabilities?
   private var onFinish: ((Failure?) -> Void)?
 
@@ -156,7 +155,6 @@ package final class InProcessLoop {
     case .measure: server.measure()
     case .keepAlive(let request, let beat, let timeout):
       server.keepAlive(request, beat: beat, timeout: timeout)
-    case .prefer(let address): server.prefer(address)
     case .send(let message): server.send(message.withoutProcess.request(hello))
     case .start(let grant, let deadline): start(grant, deadline)
     case .command(let command):

@@ -37,7 +37,6 @@ final class FakeCluster: Sendable {
     var progress: [ProgressReport] = []
     var ttl = TimeSpan.zero
     var beats = 0
-    var machineVersion: UInt32 = 11
     /// The `problem` of each beat.
     var problems: [String] = []
     var problem: String { problems.last ?? "" }
@@ -101,7 +100,7 @@ final class FakeCluster: Sendable {
         beats += 1
         send(
           .beat(
-            WorkResponse.Beat(confirmedSequence: request.sequence, machineVersion: machineVersion)))
+            WorkResponse.Beat(confirmedSequence: request.sequence, machineVersion: 12)))
       case .complete(let complete): if answer(request) { completed.append(complete) }
       case .fail(let fail): if answer(request) { failed.append(fail) }
       case .progress(let report): if answer(request) { progress.append(report) }

@@ -103,16 +103,14 @@ import Units
     }
   }
 
-  @Test func oneStalledAttemptOnlyPausesTheWorkerAndAnOldClusterGetsNoNewField() async throws {
+  @Test func oneStalledAttemptOnlyPausesTheWorker() async throws {
     try await FakeCluster.run(startLimits: Self.limits(stall: .milliseconds(200))) { cluster in
-      try await cluster.on { $0.machineVersion = 0 }
       let token = try await cluster.lease("a") {
         $0.secrets = [SecretReference(name: "unavailable")]
       }
       let report = try await cluster.failure(token)
       #expect(report.outcome == .interrupted && report.error.contains("secrets"))
       try await expectOnlyANewAttemptToRun(cluster)
-      #expect(try await cluster.on { $0.problems.allSatisfy(\.isEmpty) })
     }
   }
 }
