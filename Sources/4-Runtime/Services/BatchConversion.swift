@@ -8,13 +8,14 @@ enum BatchConversion {
     _ body: Bytes, _ version: UInt32
   ) throws(Failure) -> ServiceContext.ConvertedRequest {
     var warnings = BatchWarnings()
+    var ignored = IgnoredFields.Enqueues()
     guard version.follows(.longWorkInSteps) else {
       for (index, request) in try EnqueueBatchRequest(decoding: body).requests.enumerated() {
-        try check(request, index)
+        try check(request, index, &ignored)
         warnings.add(request, at: index)
       }
       return ServiceContext.ConvertedRequest(
-        kind: .enqueueBatch, body: body, warnings: warnings.forAnswer)
+        kind: .enqueueBatch, body: body, warnings: warnings.forAnswer, ignoredFields: ignored.check)
     }
     guard let items = EnqueueBatchRequest.items(in: body[...]) else { throw fault(of: body) }
     var writer = try convertingRefusals { () throws(Refusal) in
@@ -27,7 +28,7 @@ enum BatchConversion {
     var lastJob = ""
     for (index, bytes) in items.enumerated() {
       guard var request = try? decoder.decode(bytes) else { throw fault(of: body) }
-      try check(request, index)
+      try check(request, index, &ignored)
       warnings.add(request, at: index)
       // Earlier machine versions ignore these fields, and their builds cannot read a command that
       // has them.
@@ -52,12 +53,16 @@ enum BatchConversion {
       Payloads.items((try? EnqueueBatchRequest(decoding: body))?.requests ?? [], at: "requests")
     }
     return ServiceContext.ConvertedRequest(
-      kind: .enqueueItems, body: writer.finished(), payloads: payloads, warnings: warnings.forAnswer
-    )
+      kind: .enqueueItems, body: writer.finished(), payloads: payloads,
+      warnings: warnings.forAnswer,
+      ignoredFields: ignored.check)
   }
 
-  private static func check(_ request: EnqueueRequest, _ index: Int) throws(Failure) {
+  private static func check(
+    _ request: EnqueueRequest, _ index: Int, _ ignored: inout IgnoredFields.Enqueues
+  ) throws(Failure) {
     try Checks.json(request.payload, request.contentType, at: "requests[\(index)].payload")
+    try ignored.add(request, at: "requests[\(index)].")
   }
 
   /// Returns a failure that names the invalid field by its path in the whole request.

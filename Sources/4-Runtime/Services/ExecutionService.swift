@@ -92,9 +92,12 @@ struct ExecutionService {
         let request = try EnqueueRequest(decoding: body)
         try Checks.json(request.payload, request.contentType, at: "payload")
         if !request.children.isEmpty { try Checks.children(of: request, at: "") }
+        var ignored = IgnoredFields.Enqueues()
+        try ignored.add(request, at: "")
         return ServiceContext.ConvertedRequest(
           kind: .enqueue, body: body, payloads: Payloads(request, size: body.count),
-          warnings: AnswerWarnings(request.warnings, in: \EnqueueResponse.warnings))
+          warnings: AnswerWarnings(request.warnings, in: \EnqueueResponse.warnings),
+          ignoredFields: ignored.check)
       }
     }
   }
@@ -132,6 +135,7 @@ struct ExecutionService {
       do throws(Failure) {
         let request = try RequeueExecutionsRequest(decoding: call.request)
         try request.checkDoneSteps()
+        try IgnoredFields.check(request)
         if request.selection?.ids.isEmpty != false, node.machineVersion.follows(.operations) {
           let (spec, isDryRun) = try OperationRequests.requeue(request)
           return try OperationStart(.requeue, call, method, context).run(spec, isDryRun: isDryRun)

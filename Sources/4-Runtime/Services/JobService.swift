@@ -52,25 +52,20 @@ struct JobService {
       do throws(Failure) {
         let request = try ExecuteJobRequest(decoding: call.request)
         try Checks.json(request.payload, request.contentType, at: "payload")
+        try IgnoredFields.check(request)
         let command = Command(try context.header(.executeJob, call, method), body: call.request)
         let payloads = Payloads(
           Payload(bytes: request.payload, contentType: request.contentType),
           for: [.nameOrID(request.job)])
-        let warnings = AnswerWarnings(request.ignoredFieldWarnings(), in: \Execution.warnings)
-        guard request.wait, !request.validateOnly else {
-          return context.submit(command, call, payloads, warnings: warnings)
-        }
+        guard request.wait else { return context.submit(command, call, payloads) }
         context.submit(command, after: context.stateCheck(of: payloads), for: call) { answer in
           guard case .success(let bytes) = answer.result,
             let made = try? Execution(decoding: bytes)
           else { return call.finish(answer) }
           guard made.disposition != .unspecified else {
-            return Waiter.await(made.id, call, context, warnings: warnings)
+            return Waiter.await(made.id, call, context)
           }
-          let additions = AnswerWarnings(Execution.self) {
-            $0.disposition = made.disposition
-            $0.warnings += request.ignoredFieldWarnings()
-          }
+          let additions = AnswerWarnings(Execution.self) { $0.disposition = made.disposition }
           Waiter.await(made.id, call, context, warnings: additions)
         }
       } catch {

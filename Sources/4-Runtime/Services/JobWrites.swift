@@ -35,31 +35,32 @@ struct JobWrites {
   private static func create(_ body: Bytes, _ checks: Checks) throws(Failure) -> Converted {
     let job = try CreateJobRequest(decoding: body).job
     try checks.job(job, at: "job")
-    let warnings = warnings(aboutWhole: job ?? Job(), WireView(body).messages(1), checks)
+    _ = try checks.zone(job?.zone ?? "", at: "job.zone")
+    let warnings = warnings(aboutWhole: job ?? Job(), WireView(body).messages(1))
     return Converted(
       kind: .createJob, body: body, warnings: AnswerWarnings(warnings, in: Job.self),
-      checksHandlers: true)
+      checksHandlers: true, ignoredFields: IgnoredFields.check(jobs: [job ?? Job()]) { _ in "job" })
   }
 
   private static func update(_ body: Bytes, _ checks: Checks) throws(Failure) -> Converted {
     let request = try UpdateJobRequest(decoding: body)
     let (job, mask) = (request.job ?? Job(), request.updateMask)
     try checks.job(request.job, at: "job")
-    // The time zone may be intended for the job's existing schedule.
-    if mask.contains("zone") { _ = try checks.zone(job.zone, at: "job.zone") }
-    let found = request.ignoredFields() + warnings(about: job, checks, mask)
+    if mask.isEmpty || mask.contains("zone") { _ = try checks.zone(job.zone, at: "job.zone") }
+    let found = request.nameWarnings
     let namesNetwork =
       mask.contains("resources.network") || hasNetworkField(WireView(body).messages(1))
     let all = AnswerWarnings(Job.self) { answer in
+      answer.codedWarnings += found + answer.ignoredFieldWarnings(mask: mask)
       answer.codedWarnings +=
-        found + (mask == ["enabled"] ? [] : answer.syncWarnings(changing: mask))
+        (mask == ["enabled"] ? [] : answer.syncWarnings(changing: mask))
         + answer.withoutShownDefaults(except: mask).launchWarnings(
           deniesNetwork: namesNetwork && answer.resources?.network != true)
     }
     return Converted(
       kind: .updateJob, body: body, warnings: all,
       checksHandlers: mask.isEmpty || mask.contains("handler") || mask.contains("module")
-        || mask.contains("secrets"))
+        || mask.contains("secrets"), ignoredFields: IgnoredFields.check(request))
   }
 
   private static func apply(_ body: Bytes, _ checks: Checks) throws(Failure) -> Converted {
@@ -68,7 +69,8 @@ struct JobWrites {
     var found = ItemWarnings()
     for (index, (job, encoded)) in zip(jobs, WireView(body).messages(1)).enumerated() {
       try checks.job(job, at: "jobs[\(index)]")
-      found.add(warnings(aboutWhole: job, [encoded], checks), about: index)
+      _ = try checks.zone(job.zone, at: "jobs[\(index)].zone")
+      found.add(warnings(aboutWhole: job, [encoded]), about: index)
     }
     var warningsLeft = 100
     let positions = Dictionary(zip(jobs.map(\.name), jobs.indices)) { first, _ in first }
@@ -81,6 +83,7 @@ struct JobWrites {
       if let position = positions[schedule.job] { found.add(warnings, about: position) }
     }
     var converted = Converted(kind: .applyJobs, body: body, checksHandlers: !jobs.isEmpty)
+    converted.ignoredFields = IgnoredFields.check(jobs: jobs) { "jobs[\($0)]" }
     guard !found.isEmpty else { return converted }
     converted.warnings = AnswerWarnings(ApplyJobsResponse.self) { [found] answer in
       found.forEach(below: answer.items.count) { answer.items[$0].after?.codedWarnings.append($1) }
@@ -93,30 +96,13 @@ struct JobWrites {
     encoded.flatMap { $0.messages(24) }.contains { $0.last(8) != nil }
   }
 
-  private static func warnings(aboutWhole job: Job, _ encoded: [WireView], _ checks: Checks)
-    -> [Warning]
-  {
+  private static func warnings(aboutWhole job: Job, _ encoded: [WireView]) -> [Warning] {
     // A job with both defaults is most likely a copy of a response.
     let stated = job.withoutShownDefaults()
     let isCopy = stated.retry != job.retry && stated.timeouts != job.timeouts
-    return warnings(about: job, checks)
+    return job.ignoredFieldWarnings()
       + (isCopy ? stated : job).launchWarnings(
         deniesNetwork: job.resources?.network == false && hasNetworkField(encoded))
-  }
-
-  private static func warnings(about job: Job, _ checks: Checks, _ mask: [String] = []) -> [Warning]
-  {
-    var warnings = job.ignoredFields(mask: mask)
-    // Release 0.2.0 accepted any time zone for a job without a schedule, so this is only a warning.
-    do throws(Failure) {
-      if mask.isEmpty { _ = try checks.zone(job.zone, at: "zone") }
-    } catch {
-      if error.code != .unavailable {
-        let text = "\(error.message); a schedule that uses the job's time zone will not fire"
-        warnings.append(Warning(.unknownZone, about: job.zone, message: text))
-      }
-    }
-    return warnings
   }
 
   // MARK: Handlers

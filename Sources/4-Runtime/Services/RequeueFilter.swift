@@ -37,8 +37,7 @@ struct RequeueFilter: Sendable {
   /// every skip.
   func warnings(about request: RequeueExecutionsRequest) -> AnswerWarnings? {
     let warnings =
-      request.ignoredFieldWarnings()
-      + (mistake.map { ["nothing was requeued because the filter is invalid: \($0)"] } ?? [])
+      mistake.map { ["nothing was requeued because the filter is invalid: \($0)"] } ?? []
     guard matches != nil else {
       return AnswerWarnings(warnings, in: \RequeueExecutionsResponse.warnings)
     }

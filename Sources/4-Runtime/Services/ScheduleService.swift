@@ -105,7 +105,8 @@ struct ScheduleService {
         let request = try UpdateScheduleRequest(decoding: body)
         try checks.schedule(request.schedule, at: "schedule")
         return ServiceContext.ConvertedRequest(
-          kind: .updateSchedule, body: body, warnings: request.warnings)
+          kind: .updateSchedule, body: body, warnings: request.warnings,
+          ignoredFields: IgnoredFields.check(request))
       }
     }
   }

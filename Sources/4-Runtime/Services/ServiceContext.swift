@@ -32,6 +32,8 @@ struct ServiceContext {
     var warnings: AnswerWarnings?
     /// Whether the response contains jobs whose handlers must be looked up.
     var checksHandlers = false
+    /// Finds the fields that have no effect in the current state.
+    var ignoredFields: IgnoredFields.Check?
   }
 
   /// Converts an encoded request to a command for the active machine version. It may run on any
@@ -200,6 +202,9 @@ struct ServiceContext {
   }
 
   private func submit(_ command: Command, _ call: NodeCall, from converted: ConvertedRequest?) {
+    if let check = converted?.ignoredFields, let failure = node.readMachine(check) {
+      return submit(command, after: { $0(failure) }, for: call) { call.finish($0) }
+    }
     if converted?.kind == .complete, converted?.payloads != nil,
       var request = try? CompleteExecutionRequest(decoding: command.body),
       let given = request.complete,

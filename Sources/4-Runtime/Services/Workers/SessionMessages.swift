@@ -67,7 +67,15 @@ extension Node {
 
 extension Hello {
   func warnings(beside welcome: Welcome) -> [String] {
-    var warnings = ignoredFieldWarnings()
+    var warnings: [String] = []
+    // The workers of release 0.6.0 send this field and `ttl`, so neither can be rejected.
+    if !unanswered.isEmpty {
+      warnings.append(
+        """
+        unanswered has no effect: send those messages again instead; none of them will be applied \
+        twice
+        """)
+    }
     if let ttl, let inForce = welcome.ttl, ttl != inForce {
       warnings.append(
         """

@@ -56,7 +56,6 @@ class Warning(_Message):
     CODE_UNSPECIFIED: _b.int
     FIELD_WITHOUT_EFFECT: _b.int
     WINDOWS_LINE_ENDINGS: _b.int
-    UNKNOWN_ZONE: _b.int
     SECRET_UNAVAILABLE: _b.int
     HANDLER_NOT_IN_BUNDLE: _b.int
     HANDLER_INVALID: _b.int
