@@ -28,7 +28,7 @@ from cluster import ROLES, ClockedCluster
 
 BUDGETS = Path(__file__).with_name("budgets.json")
 MEASURES = ("instructions", "allocations")
-ROUNDS, FAST_ROUNDS = 16, 4
+ROUNDS = 16
 # The rounds needed before the nodes treat the load as heavy. Until then, they buffer few changes.
 WARM_UP_ROUNDS = {"enqueue": 8, "keyed": 8, "publish": 8, "life": 3}
 MAX_EXCESS_PERCENT = 5
@@ -63,11 +63,6 @@ def parse() -> argparse.Namespace:
     )
     either("--write", action="store_true", help="save the counts as the new budgets")
     add(
-        "--fast",
-        action="store_true",
-        help="measure fewer rounds on the unoptimized build, which has its own budgets",
-    )
-    add(
         "--keep",
         action="store_true",
         help="keep the logs, and the profiles for callgrind_annotate",
@@ -88,7 +83,7 @@ def parse() -> argparse.Namespace:
     return options
 
 
-def measure(cluster: ClockedCluster, works: list[str], rounds: int) -> dict[str, dict]:
+def measure(cluster: ClockedCluster, works: list[str]) -> dict[str, dict]:
     cluster.start()
     driver = Driver(cluster)
     before = cluster.control("status")
@@ -100,7 +95,7 @@ def measure(cluster: ClockedCluster, works: list[str], rounds: int) -> dict[str,
             driver.round(work)
         cluster.callgrind("instrumentation", "on")
         cluster.callgrind("zero")
-        for _ in range(rounds):
+        for _ in range(ROUNDS):
             driver.round(work)
         driver.drain()
         cluster.callgrind("dump")
@@ -111,7 +106,7 @@ def measure(cluster: ClockedCluster, works: list[str], rounds: int) -> dict[str,
             for name in MEASURES:
                 counts[name] = counts[f"loop_{name}"] + counts[f"other_{name}"]
         results[work] = {
-            role: {name: round(count / (rounds * ROUND), 2) for name, count in counts.items()}
+            role: {name: round(count / (ROUNDS * ROUND), 2) for name, count in counts.items()}
             for role, counts in sums.items()
         }
     after = cluster.control("status")
@@ -135,14 +130,10 @@ def print_table(results: dict[str, dict]) -> None:
             print(f"{work:9}{role:9}" + "".join(cells))
 
 
-def kind_of_build(fast: bool) -> str:
-    return platform.machine() + (" unoptimized" if fast else "")
-
-
-def check_or_write_budgets(results: dict[str, dict], write: bool, fast: bool) -> None:
+def check_or_write_budgets(results: dict[str, dict], write: bool) -> None:
     machines = json.loads(BUDGETS.read_text())
-    kind = kind_of_build(fast)
-    update = "tools/cost --write" + (" --fast" if fast else "")
+    kind = platform.machine()
+    update = "tools/cost --write"
     budgets = machines.setdefault(kind, {})
     counts = {
         f"{work} {role} {name}": results[work][role][name]
@@ -175,17 +166,12 @@ def check_or_write_budgets(results: dict[str, dict], write: bool, fast: bool) ->
 
 def main() -> None:
     options = parse()
-    kind = kind_of_build(options.fast)
-    if options.check and options.fast and kind not in json.loads(BUDGETS.read_text()):
-        print(f"tools/cost: skipped: no budgets for {kind}; run tools/cost --write --fast")
-        return
     if not shutil.which("valgrind"):
         fail("valgrind is missing: run tools/setup --cost", 69)
     if not options.bin:
-        build = [str(ROOT / "tools/build"), "clusterd", "clusterctl"] + ["--fast"] * options.fast
+        build = [str(ROOT / "tools/build"), "clusterd", "clusterctl"]
         options.bin = Path(subprocess.check_output(build, text=True).strip())
     programs = options.bin.resolve()
-    rounds = FAST_ROUNDS if options.fast else ROUNDS
     for name in ("clusterd", "clusterctl"):
         if not (programs / name).is_file():
             fail(f"{name} not found in {programs}", 69)
@@ -194,19 +180,19 @@ def main() -> None:
     folder = Path(tempfile.mkdtemp(prefix="cost.", dir=options.dir)).resolve()
     cluster = ClockedCluster(programs, folder, options.port)
     try:
-        results = measure(cluster, options.work, rounds)
+        results = measure(cluster, options.work)
     finally:
         cluster.stop()
         shutil.rmtree(folder / "data" if options.keep else folder, ignore_errors=True)
         if options.keep:
-            print(f"profiles of {rounds * ROUND} operations each are in {folder}", file=sys.stderr)
+            print(f"profiles of {ROUNDS * ROUND} operations each are in {folder}", file=sys.stderr)
     if options.output == "json":
         print(json.dumps(results))
     else:
         print_table(results)
     sys.stdout.flush()
     if options.check or options.write:
-        check_or_write_budgets(results, options.write, options.fast)
+        check_or_write_budgets(results, options.write)
 
 
 if __name__ == "__main__":
