@@ -3,14 +3,8 @@
 from controller import PATIENCE
 from groups import AS_ANN, Group
 from jobs import HostTest
-from samples import one_in
 
 LEAF = "carillon-main"
-
-
-def load_tests(loader, classes, pattern):
-    """Each worker takes long to start under emulation, so a sample has a part of every class."""
-    return loader.suiteClass(test for tests in classes for test in one_in(4, tests))
 
 
 class AloneInItsGroup(HostTest):

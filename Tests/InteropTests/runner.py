@@ -7,12 +7,10 @@ import tempfile
 import threading
 import time
 import unittest
-from collections import Counter
-from collections.abc import Iterator
 from typing import Any
 
 import nodes
-from samples import SAMPLE, share
+from samples import SAMPLE
 
 SLOWEST = 10
 CLEANUP_SECONDS = 20
@@ -50,26 +48,6 @@ class Result(unittest.TextTestResult):
 class Runner(unittest.TextTestRunner):
     # The stubs of unittest describe this attribute with a private type of stream.
     resultclass: Any = Result
-
-    def run(self, test: unittest.TestSuite | unittest.TestCase) -> Any:
-        return super().run(this_turn(test, int(os.environ.get("CARILLON_TURNS", "1"))))
-
-
-def cases_of(test: unittest.TestSuite | unittest.TestCase) -> Iterator[unittest.TestCase]:
-    if isinstance(test, unittest.TestCase):
-        yield test
-    else:
-        for inner in test:
-            yield from cases_of(inner)
-
-
-def this_turn(test: unittest.TestSuite | unittest.TestCase, turns: int) -> unittest.TestSuite:
-    """Omits the modules whose turn it is not. A module that cannot be imported always fails."""
-    cases = list(cases_of(test))
-    sizes = Counter(case.__module__ for case in cases if case.__module__ != "unittest.loader")
-    if omitted := sorted(sizes.keys() - share(turns, sizes)):
-        print(f"left for other samples: {' '.join(omitted)}", file=sys.stderr)
-    return unittest.TestSuite(case for case in cases if case.__module__ not in omitted)
 
 
 def generate_stubs(folder: str) -> None:

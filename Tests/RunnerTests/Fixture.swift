@@ -4,7 +4,6 @@ import Testing
 // A small test program for test_swift_tests.py. It is not part of the package.
 
 extension Tag {
-  @Tag static var timingSensitive: Self
   @Tag static var waits: Self
 }
 
@@ -16,10 +15,8 @@ func hasRun(_ name: String = #function) -> Bool { mkdir(name, 0o700) != 0 }
   @Test func passesToo() {}
   @Test(.disabled()) func isDisabled() {}
   @Test func failsOnce() { #expect(hasRun()) }
-  @Test("a display name", .tags(.timingSensitive), arguments: [1])
-  func isSlowOnce(_: Int) { #expect(hasRun()) }
-  @Test(.tags(.timingSensitive)) func isAlwaysSlow() { Issue.record() }
-  @Test(.tags(.timingSensitive)) func crashesOnce() { if !hasRun() { _exit(1) } }
+  @Test("a display name", arguments: [1]) func failsWithAnArgument(_: Int) { Issue.record() }
+  @Test func crashes() { _exit(1) }
 }
 
 @Suite(.enabled(if: false, "needs root")) struct Privileged {

@@ -3,6 +3,7 @@
 import contextlib
 import io
 import re
+import shlex
 import subprocess
 import sys
 import tempfile
@@ -18,9 +19,12 @@ import swift_tests  # noqa: E402
 class SwiftTests(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        program = cls.enterClassContext(tempfile.TemporaryDirectory()) + "/Fixture"
+        cls.bin = cls.enterClassContext(tempfile.TemporaryDirectory())
+        program = f"{cls.bin}/carillonPackageTests.xctest"
+        source = HERE / "Fixture.swift"
         subprocess.run(
-            ["swiftc", "-parse-as-library", HERE / "Fixture.swift", "-o", program], check=True
+            ["swiftc", "-parse-as-library", "-module-name", "Fixture", source, "-o", program],
+            check=True,
         )
         cls.runner = swift_tests.Runner([program])
 
@@ -58,17 +62,30 @@ class SwiftTests(unittest.TestCase):
         )
         self.assertEqual(output.splitlines()[-1], "1 passed, 0 failed")
 
-    def test_only_timing_sensitive_tests_are_retried(self):
-        failed, output = self.run_tests("failsOnce", "isSlowOnce", "isAlwaysSlow")
+    def test_a_failed_test_is_not_retried(self):
+        failed, output = self.run_tests("failsOnce", "failsWithAnArgument", "passes")
         self.assertEqual(failed, 2)
-        self.assertEqual(re.findall(r"retrying: .*/(\w+)", output), ["isAlwaysSlow", "isSlowOnce"])
-        self.assertEqual(re.findall(r"passed only when retried: .*/(\w+)", output), ["isSlowOnce"])
         self.assertIn("FAILED Fixture.Plain/failsOnce(); to repeat: ", output)
 
-    def test_a_crash_is_a_failure_and_is_not_retried(self):
-        failed, output = self.run_tests("crashesOnce")
-        self.assertEqual(failed, 1)
-        self.assertNotIn("retrying", output)
+    def test_a_crash_is_a_failure(self):
+        self.assertEqual(self.run_tests("crashes")[0], 1)
+
+    def test_filters_choose_tests_and_a_failure_can_be_repeated(self):
+        def run(*expressions):
+            filters = [f"--filter={each}" for each in expressions]
+            return subprocess.run(
+                [sys.executable, "-B", swift_tests.__file__, "all", "--bin", self.bin, *filters],
+                capture_output=True,
+                text=True,
+            )
+
+        self.assertIn("\n3 passed, 0 failed\n", run("Plain/passes", "inherits").stdout)
+        command = re.search("to repeat: .*tools/test (.*)", run("Argument|passes").stdout)[1]
+        self.assertIn("\n0 passed, 1 failed\n", run(*shlex.split(command)).stdout)
+        for expression, message in ("nothing", "no Swift test matches"), ("(", "invalid regular"):
+            result = run(expression)
+            self.assertNotEqual(result.returncode, 0)
+            self.assertIn(message, result.stderr)
 
     def test_shards_hold_every_test_once(self):
         tests = [*self.runner.tests, swift_tests.Test("SandboxTests.Suite/test()", frozenset())]

@@ -8,11 +8,13 @@ count() { echo "$1 $2" >>"${counts:?}"; }
 skip() { echo "tools/test: skipped: $1"; }
 
 # skipped_in LOG: prints a line for each test that could not run, according to a script in tools/ or to unittest.
-# The package tests that run only with --all were not requested, so they do not count.
+# Tests that were not requested do not count: the package tests that need --all, and the upgrade tests if the
+# previous release was not named.
 skipped_in() {
   awk '
-    sub(/^tools\/[a-z-]+: skipped: /, "") { print; next }
     /^(test|setUp)[A-Za-z0-9_]* \(/ { name = $2; gsub(/[()]/, "", name) }
+    /CARILLON_PREVIOUS_RELEASE/ && ENVIRON["CARILLON_PREVIOUS_RELEASE"] == "" { next }
+    sub(/^tools\/[a-z-]+: skipped: /, "") { print; next }
     sub(/^(.* \.\.\. )?skipped ["\047]/, "") && sub(/.$/, "") && !/--all$/ { print name ": " $0 }
   ' "$1"
 }
@@ -20,7 +22,7 @@ skipped_in() {
 # total FILE...: prints the total numbers of passed and failed tests in the given count files.
 total() { awk '{ passed += $1; failed += $2 } END { print passed + 0, failed + 0 }' "$@" /dev/null; }
 
-# count_output STATUS: counts the results that Swift Testing, Python's unittest or a release kit wrote to $output.
+# count_output STATUS: counts the results that Swift Testing, Python's unittest or a script wrote to $output.
 count_output() {
   local all bad skipped
   if [[ $(tail -n 1 "${output:?}") =~ ^([0-9]+)\ passed,\ ([0-9]+)\ failed$ ]]; then
@@ -37,13 +39,12 @@ count_output() {
 }
 
 # record_durations NAME: copies its input, and appends "MILLISECONDS TEST" to $durations for each test in it.
-# Swift Testing prints durations. For unittest and the kits, a test's duration is the time since the previous result.
+# Swift Testing prints durations. For unittest, a test's duration is the time since the previous result.
 # Output without any test counts as one test called NAME.
 record_durations() {
   local line name='' found=no last=${EPOCHREALTIME/[.,]/} now
   local swift=' Test (.*) (passed|failed) after ([0-9]+)\.([0-9]{3}) seconds'
   local unittest='^test[A-Za-z0-9_]* \(([A-Za-z0-9_.]+)\)' result='(^|\.\.\. )(ok|FAIL|ERROR)$'
-  local kit='^(ok|BROKEN)  +(.*)'
   while IFS= read -r line || [ -n "$line" ]; do
     printf '%s\n' "$line"
     now=${EPOCHREALTIME/[.,]/}
@@ -52,8 +53,6 @@ record_durations() {
       echo "$((10#${BASH_REMATCH[3]}${BASH_REMATCH[4]})) ${BASH_REMATCH[1]}" >&8
     elif [[ -n $name && $line =~ $result ]]; then
       echo "$(((now - last) / 1000)) $name" >&8
-    elif [[ $line =~ $kit ]]; then
-      echo "$(((now - last) / 1000)) ${BASH_REMATCH[2]}" >&8
     else
       continue
     fi

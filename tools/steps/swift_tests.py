@@ -1,4 +1,4 @@
-"""Runs one group of the Swift tests for tools/test, and retries failed tests that are timing-sensitive.
+"""Runs one group of the Swift tests for tools/test.
 
 Every test belongs to exactly one group, which follows from its target and its tags (Tests/Support/TestKit/Tags.swift).
 The last line of the output is "N passed, N failed".
@@ -39,8 +39,6 @@ PROCESS_GROUPS = {
 }
 GROUPS = ["unit", "unit-io", "processes", *PROCESS_GROUPS.values()]
 
-# With more failures than this, a busy machine is an unlikely cause.
-MAX_RETRIES = 3
 # The lanes of tools/test use the port ranges below this one (Tests/Support/NetworkTestKit/Ports.swift).
 FIRST_PORT_RANGE = 5
 WAITING_PROCESSES = 4
@@ -120,14 +118,6 @@ def stale_names(tests: list[Test]) -> list[str]:
     """Returns the targets and groups that this file names, but that have no tests."""
     missing = (WAITING_TARGETS | {PROCESS_TARGET}) - {test.target for test in tests}
     return sorted(missing | (set(GROUPS) - {test.group for test in tests}))
-
-
-def retriable(failed: list[Test]) -> list[Test]:
-    return (
-        [test for test in failed if "timingSensitive" in test.tags]
-        if len(failed) <= MAX_RETRIES
-        else []
-    )
 
 
 class Runner:
@@ -223,11 +213,6 @@ class Runner:
         processes = {"unit": len(os.sched_getaffinity(0)), "unit-io": WAITING_PROCESSES}.get(group)
         results = self.run_shards(tests, processes) if processes else [self.run_process(tests)]
         failed = [test for failures, _ in results for test in failures]
-        for test in retriable(failed):
-            print(f"\nretrying: {test.name}")
-            if self.run_process([test], FIRST_PORT_RANGE if processes else None) == ([], []):
-                print(f"passed only when retried: {test.name}")
-                failed.remove(test)
         for test in failed:
             print(f"FAILED {test.name}; {repeat(re.escape(test.name))}")
         return len(failed) + sum(len(missing) for _, missing in results)
@@ -239,10 +224,17 @@ class Runner:
         print(f"{total - failed - len(self.disabled)} passed, {failed} failed")
 
 
-def repeat(regex: str) -> str:
+def regex(text: str) -> re.Pattern[str]:
+    try:
+        return re.compile(text)
+    except re.error as error:
+        raise argparse.ArgumentTypeError(f"invalid regular expression '{text}': {error}") from None
+
+
+def repeat(expression: str) -> str:
     names = ("CARILLON_SAMPLE", "CARILLON_SEED", "CARILLON_FAILPOINTS")
     variables = "".join(f"{name}={os.environ[name]} " for name in names if name in os.environ)
-    return f"to repeat: {variables}tools/test --filter {shlex.quote(regex)}"
+    return f"to repeat: {variables}tools/test {shlex.quote(expression)}"
 
 
 def main() -> int:
@@ -257,6 +249,12 @@ def main() -> int:
     parser.add_argument("--targets", nargs="+", help="run only these targets (default: all)")
     parser.add_argument(
         "--except", dest="omitted", nargs="+", default=[], help="omit these targets"
+    )
+    parser.add_argument(
+        "--filter",
+        action="append",
+        type=regex,
+        help="run only the tests whose names match one of these regular expressions",
     )
     options = parser.parse_args()
     # Ctrl-C must not wait for the shards that are still queued.
@@ -278,12 +276,15 @@ def main() -> int:
             if test.group == group
             and test.target in targets
             and (options.full or "fullOnly" not in test.tags)
+            and (not options.filter or any(each.search(test.name) for each in options.filter))
         ]
         if tests:
             total += len(tests)
             failed += runner.run_group(group, tests)
+    if not total:
+        sys.exit("tools/test: no Swift test matches; tools/test --full --list lists the steps")
     runner.print_summary(total, failed)
-    return 0 if total and not failed else 1
+    return 1 if failed else 0
 
 
 if __name__ == "__main__":

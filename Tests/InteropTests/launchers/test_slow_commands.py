@@ -1,4 +1,4 @@
-"""Further cases of test_commands, which only tools/test --full runs."""
+"""Further cases of test_commands, which take longer."""
 
 import os
 import signal
