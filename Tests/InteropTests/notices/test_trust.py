@@ -37,11 +37,11 @@ class Trust(NoticeCase):
         self.assertEqual(summary.headers["X-Carillon-Notice"], "summary")
         self.assertIn("raid: 3 of 3", summary.text)
         self.assertRegex(summary.text, r"- job/raid, since .*replacing")
-        self.ctl("job delete raid")
+        self.ctl("job delete raid --yes")
 
     def test_a_reminder_does_not_advise_requeueing_a_deleted_run(self):
         run = self.run_job("gone", "false", "--notify gone@example.org --notify-remind-every 3s")
-        self.addCleanup(self.ctl, "job delete gone")
+        self.addCleanup(self.ctl, "job delete gone --yes")
         self.assertIn(f"execution requeue {run}", self.mails("gone failed")[0].text)
         self.api.ok("DELETE", f"/executions/{run}")
         eventually("other advice", lambda: "no longer stored" in self.mail.mails[-1].text, 60)
@@ -50,6 +50,6 @@ class Trust(NoticeCase):
     def test_a_run_that_cron_missed_is_named_with_its_time_and_host(self):
         flags = "--notify cron@example.org --notify-start-within 1s --schedule '*/5 * * * * *'"
         self.ctl(f"job create left --watched --command true --on db2 {flags}")
-        self.addCleanup(self.ctl, "job delete left")
+        self.addCleanup(self.ctl, "job delete left --yes")
         text = self.mails("left did not start")[0].text
-        self.assertRegex(text, r"scheduled for 20[-0-9]+ [:0-9]+ UTC \(host ?= ?db2\)")
+        self.assertRegex(text, r'scheduled for 20[-0-9]+ [:0-9]+ UTC \(host = "db2"\)')
