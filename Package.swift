@@ -231,7 +231,7 @@ add(
       "Services",
       [
         "Node", "StateMachine", "Scheduler", "Cron", "JSONSchema", "Archives", "GRPC", "Masking",
-        "Messages",
+        "Messages", "APISchema",
         "Certificates", "Functions", "Telemetry", "Notifications", "OpenID", "Sealing", "Units",
         "YAML",
         "Curl", deque,

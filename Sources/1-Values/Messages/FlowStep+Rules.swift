@@ -6,14 +6,6 @@ extension Job {
 
   /// Whether the job's process settings apply to a command: its own, or those of its steps.
   public var runsCommands: Bool { isCommand || hasStepCommands }
-
-  /// The steps with their edition's defaults, and with all the steps that they wait for in `needs`.
-  public var plannedSteps: [FlowStep] {
-    let job = withEditionDefaults
-    return job.steps.withImpliedNeeds { step in
-      step.needs.isEmpty || job.cleanupScope == .run && step.when == .failure && !step.undoesNothing
-    }
-  }
 }
 
 extension FlowStep {
@@ -73,7 +65,7 @@ extension [FlowStep] {
   public var withImpliedNeeds: [FlowStep] { withImpliedNeeds(for: \.needs.isEmpty) }
 
   /// - Parameter waitsForAll: whether a cleanup step gets the implicit dependencies.
-  fileprivate func withImpliedNeeds(for waitsForAll: (FlowStep) -> Bool) -> [FlowStep] {
+  public func withImpliedNeeds(for waitsForAll: (FlowStep) -> Bool) -> [FlowStep] {
     var steps = withListNeeds
     // If two cleanup steps could each wait for the other's followers, the later one waits.
     let open = indices.reversed().filter { self[$0].isCleanup && waitsForAll(self[$0]) }

@@ -22,6 +22,7 @@ extension Job {
     // Documents and maps are listed separately, because their keys are not the names of fields.
     var plain = self
     (plain.config, plain.payloadSchema, plain.steps, plain.command) = ([], [], [], "")
+    plain.edition = nil
     let maps = Job.passwordMaps + [(path: "labels", member: \Job.labels)]
     for (_, map) in maps { plain[keyPath: map] = [] }
     var found = [Label("command", command)]
@@ -107,8 +108,7 @@ extension JobRevision {
   public func rollback(from current: JobRevision) -> (changes: [FieldChange], warnings: [String]) {
     let (old, now) = (job ?? Job(), current.job ?? Job())
     let warnings = [now.warning(restoring: old)].compactMap { $0 }
-    if schedulesRecorded { return (rollbackChanges, warnings) }
-    return (now.changes(restoring: old), warnings + [JobRevision.partialRollbackWarning])
+    return (rollbackChanges, warnings + (schedulesRecorded ? [] : [Self.partialRollbackWarning]))
   }
 
   /// The operation that created the version, such as `rolled back to 3`.
@@ -126,7 +126,7 @@ extension JobRevision {
     case .disabled: "disabled"
     case .scheduleChanged: "schedule changed"
     case .rolledBack: "rolled back to \(restoredVersion)"
-    case .upgraded: "upgraded"
+    case .upgraded: "migrated by an upgrade"
     case .updated, .unspecified, .unrecognized: "updated"
     }
   }
@@ -171,14 +171,6 @@ extension ExecutionChanges {
 }
 
 extension Job {
-  /// Returns what a rollback to `old` changes. It keeps the job's state, its owner and its module's
-  /// files.
-  public func changes(restoring old: Job) -> [FieldChange] {
-    var restored = old.upgraded(to: knownEdition)
-    (restored.enabled, restored.owner, restored.bundle) = (enabled, owner, bundle)
-    return restored.changes(since: self)
-  }
-
   /// Returns a warning if a rollback to `old` does not restore the files that it ran.
   public func warning(restoring old: Job) -> String? {
     guard !old.bundle.isEmpty, old.bundle != bundle else { return nil }

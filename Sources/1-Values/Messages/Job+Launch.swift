@@ -10,6 +10,8 @@ extension Job {
     module.isEmpty ? nil : HandlerFunction(named: handler) ?? HandlerFunction(defaultOf: handler)
   }
 
+  /// Whether the handler names a function of a module.
+  public var runsFunction: Bool { moduleFunction != nil }
   /// Whether the handler names a JavaScript or TypeScript function of a module.
   public var runsJavaScript: Bool { moduleFunction?.runtime ?? .python != .python }
   /// Whether an application has applied the job through a library.

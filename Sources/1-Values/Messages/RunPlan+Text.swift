@@ -49,7 +49,7 @@ extension OmittedHosts {
       case .absent:
         "away for longer than --seen-within; bring such a host back, or run 'clusterctl host forget'"
       case .sshHost:
-        "reached over SSH, and not selected by name or label; use edition 2027, or set sshHosts"
+        "reached over SSH, and not selected by name or label; set sshHosts to true to include it"
       default:
         "unable to run the job; check its queue, user, handler and settings, and the worker's role"
       }

@@ -1,7 +1,7 @@
 /// The version of this build, as `--version`, the status, backups and the log show it.
 public enum Release {
   /// Between releases, this is the number of the next release with the suffix `-dev`.
-  public static let version = "0.6.0"
+  public static let version = "0.7.0-dev"
 
   /// A warning for people who might measure or deploy this build. It is nil if the build is optimized.
   ///

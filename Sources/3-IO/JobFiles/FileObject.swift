@@ -147,6 +147,9 @@ package struct FileObject {
       }
       guard let field = type.fields.first(where: { [$0.name, $0.jsonName].contains(member.key) })
       else { throw member.unknown(in: type, others) }
+      if field.name == "undoes_all" {
+        throw member.problem("the key was removed", hint: FlowStep.undoesAllAdvice)
+      }
       guard seen.insert(field.name).inserted else {
         throw member.problem("the field is given more than once")
       }
@@ -263,11 +266,12 @@ package struct FileObject {
   }
 
   private func unknown(in type: MessageType, _ others: [String]) -> Problem {
-    if let isOutputOnly = type.unwritable[key] {
-      return isOutputOnly
-        ? problem(
-          "the field is read-only", hint: "remove it; 'clusterctl job export' omits such fields")
-        : problem("the field is deprecated", hint: "remove it")
+    if let advice = type.replacement(forDeleted: key) {
+      return problem("the key was removed", hint: advice)
+    }
+    if type.unwritable.contains(key) {
+      return problem(
+        "the field is read-only", hint: "remove it; 'clusterctl job export' omits such fields")
     }
     let short = (JobKeys.paths[type.name] ?? [:]).keys.sorted()
     let names = type.fields.map(\.jsonName) + (others + short).filter { type[$0] == nil }

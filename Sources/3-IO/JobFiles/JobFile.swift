@@ -9,13 +9,15 @@ package struct WantedJob {
   package var schedules: [(schedule: Schedule, source: FileObject)] = []
   /// The likely mistakes in the definition, each with its position.
   package private(set) var warnings: [String]
+  private var omitsTargetMode = false
 
-  /// - Parameter edition: The file's edition, which applies unless the job names its own.
-  package init(_ source: FileObject, edition: Edition = .none) throws(Problem) {
+  /// - Parameter edition: The file's edition. It is passed on, because it still has an effect while the
+  ///   cluster has nodes of release 0.6.0.
+  package init(_ source: FileObject, edition: UInt32? = nil) throws(Problem) {
     self.source = source
     warnings = try source.checkJob()
     var values = try source.values(of: StatedJob.type, besides: ["schedules", "edition"])
-    values["edition"] = try (source.edition() ?? edition).stored.map { .number(UInt64($0)) }
+    values["edition"] = try (source.edition() ?? edition).map { .number(UInt64($0)) }
     if values.text("name").isEmpty { throw source.problem("a job needs a name") }
     if values.text("handler").isEmpty, values.text("command").isEmpty, values["steps"] == nil {
       throw source.problem("a job needs a handler, a command or steps")
@@ -37,21 +39,30 @@ package struct WantedJob {
     if source["approval"]?.json.objectMembers != nil, job.approval ?? Approval() == Approval() {
       job.approval = Approval(by: .operator)
     }
-    // An edition also gives these two keys the meaning that they have always had in a manifest.
-    if job.edition != nil, source["target"] != nil, job.target?.mode ?? .unspecified == .unspecified
+    // These two keys also mean what they mean in a manifest.
+    if source["target"]?.json.objectMembers != nil, job.target?.mode ?? .unspecified == .unspecified
     {
+      omitsTargetMode = true
       var target = job.target ?? Target()
       target.mode = target.count > 0 ? .count : .all
       job.target = target
     }
-    if let empty = source["deduplication"], job.deduplication == nil {
-      if job.edition != nil {
-        job.deduplication = Deduplication(conflict: .keep)
-      } else {
-        warnings.append("\(empty.place): an empty deduplication has no effect; set its conflict")
-      }
+    if source["deduplication"]?.json.objectMembers != nil, job.deduplication == nil {
+      job.deduplication = Deduplication(conflict: .keep)
     }
     for (values, source) in listed { try add(values, source) }
+  }
+
+  /// Rejects a target without a mode if the stored job has such a target and runs on one host. Before
+  /// release 0.7.0, that was the meaning of a file without an edition.
+  func checkTarget(replacing stored: Job) throws(Problem) {
+    guard omitsTargetMode, job.edition == nil, let member = source["target"],
+      ![.all, .count].contains(stored.target?.mode),
+      stored.target != nil || job.target == Target(mode: .all)
+    else { return }
+    throw member.problem(
+      "job \(job.name) runs on one host, but a target without a mode selects many",
+      hint: "add 'mode: one' to keep it there, or 'mode: all' or 'mode: count' to run it on many")
   }
 
   private mutating func add(_ values: FieldValues, _ source: FileObject) throws(Problem) {
@@ -99,21 +110,18 @@ package enum JobFile {
     }) {
       throw other.problem(
         "unknown field",
-        hint:
-          "the top-level fields are jobs and edition; put YAML anchors under a key such as x-defaults"
-      )
+        hint: "the top-level field is jobs; put YAML anchors under a key such as x-defaults")
     }
-    let edition = try root.edition() ?? .none
+    let edition = try root.edition()
     return try list.elements().map { try WantedJob($0, edition: edition) }
   }
 }
 
 extension FileObject {
-  fileprivate func edition() throws(Problem) -> Edition? {
+  fileprivate func edition() throws(Problem) -> UInt32? {
     guard let member = self["edition"] else { return nil }
     let text = try member.scalar()
-    if let edition = Edition(text: text) { return edition }
-    throw member.problem(
-      "unknown edition '\(PrintableText.cut(text, to: 40))'", hint: Edition.advice)
+    guard let advice = Edition.problem(with: text) else { return Edition.only }
+    throw member.problem("invalid edition '\(PrintableText.cut(text, to: 40))'", hint: advice)
   }
 }

@@ -2,17 +2,17 @@ internal import JSONSchema
 internal import Messages
 
 extension JobPlan.ScheduleStep {
-  package static let payloadPaths: Set<String> = ["payload", "content_type"]
+  private static let payloadPaths: Set<String> = ["payload", "content_type"]
 
   /// Whether the step deletes or replaces a stored payload.
-  package var discardsPayload: Bool {
+  var discardsPayload: Bool {
     change.action == .deleted
       || change.action == .updated && !Self.payloadPaths.isDisjoint(with: change.paths)
   }
 }
 
 extension JobPlan {
-  package var changesSchema: Bool { change.paths.contains("payload_schema") }
+  private var changesSchema: Bool { change.paths.contains("payload_schema") }
 
   /// Validates the payloads of the file's schedules against the file's schema, which the cluster
   /// cannot do before it has that schema. The cluster reports an invalid schema itself.
@@ -29,12 +29,6 @@ extension JobPlan {
       problem.code = Reason.schemaMismatch.rawValue
       throw problem
     }
-  }
-
-  /// The schedules whose stored payloads do not have to match the job's new schema.
-  package var outdatedSchedules: [String] {
-    guard changesSchema, !job.payloadSchema.isEmpty else { return [] }
-    return steps.filter(\.discardsPayload).map(\.change.name)
   }
 
   private static func mismatch(

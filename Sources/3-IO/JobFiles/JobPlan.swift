@@ -96,8 +96,6 @@ package struct JobPlan {
     /// The schedule to send, with the ID and version of the stored schedule if there is one.
     package var schedule: Schedule
     package var source: FileObject
-    /// Whether the job's own request creates the schedule.
-    package var comesWithJob = false
   }
 
   package let source: FileObject
@@ -106,11 +104,11 @@ package struct JobPlan {
   /// Whether a module's manifest defines the job. Such a job is updated field by field, and gets no
   /// owner.
   package let isDeclared: Bool
-  /// The job to send.
+  /// The job to send. `enabled` is as the file has it.
   package private(set) var job: Job
   package private(set) var steps: [ScheduleStep] = []
-  /// The job and the schedules for a request that contains both. `enabled` is as the file has it.
-  package private(set) var statedJob = Job()
+  package var statedJob: Job { job }
+  /// The schedules to send with the job.
   package private(set) var statedSchedules: [Schedule] = []
 
   package init(_ wanted: WantedJob, in cluster: StoredJobs) throws(Problem) {
@@ -123,6 +121,7 @@ package struct JobPlan {
         "job \(job.name) is out of service: \(stored.warnings.joined(separator: "; "))",
         hint: "apply the file later, or remove the job from it")
     }
+    if let stored { try wanted.checkTarget(replacing: stored) }
     // A manually disabled job or schedule stays disabled, unless the file says otherwise.
     job.enabled = job.enabled ?? stored?.enabled
     for index in schedules.indices {
@@ -144,8 +143,7 @@ package struct JobPlan {
     }
     self.job = try StatedJob.job(values)
     self.job.enabled = wanted.job.enabled
-    // A file without an edition has none, whereas a request without one keeps the job's.
-    if job.edition == nil, stored?.statedEdition != nil { self.job.edition = 0 }
+    self.job.edition = wanted.job.edition
 
     func step(_ schedule: Schedule, _ source: FileObject) -> ScheduleStep {
       let change = DefinitionChange(
@@ -156,7 +154,6 @@ package struct JobPlan {
     steps =
       storedSchedules.filter { new[schedule: $0.name] == nil }.map { step($0, wanted.source) }
       + schedules.map { step($0.schedule, $0.source) }
-    statedJob = self.job
     statedSchedules = zip(wanted.schedules, steps.suffix(schedules.count)).map { stated, step in
       var schedule = stated.schedule
       if !step.discardsPayload, let old = storedSchedules.first(where: { $0.name == schedule.name })
@@ -164,20 +161,6 @@ package struct JobPlan {
         (schedule.payload, schedule.contentType) = (old.payload, old.contentType)
       }
       return schedule
-    }
-    if let own = new[schedule: "default"] { include(default: own) }
-  }
-
-  /// Puts the default schedule into the job's request. ApplyJobs deletes the schedule named
-  /// `default` unless the job repeats it, and can create it if it has only a cron expression and a
-  /// zone.
-  private mutating func include(default values: FieldValues) {
-    guard let index = steps.firstIndex(where: { $0.schedule.name == "default" }) else { return }
-    if let stored, steps[index].change.action != .created {
-      (job.schedule, job.zone) = (stored.schedule, stored.zone)
-    } else if !isDeclared, Set(values.keys).isSubset(of: ["name", "cron", "zone"]) {
-      (job.schedule, job.zone) = (values.text("cron"), values.text("zone"))
-      steps[index].comesWithJob = true
     }
   }
 

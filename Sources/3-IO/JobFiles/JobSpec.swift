@@ -18,9 +18,9 @@ package struct JobSpec: Hashable, Sendable {
   /// - Parameter settings: The cluster's settings, which supply two of a new schedule's defaults.
   package init(_ message: Job, _ schedules: [Schedule], _ settings: Settings) {
     job = JobSpec.plain(StatedJob.values(of: message))
-    job["schedule"] = nil
-    // Unlike the API, a file with an edition reads a missing mode as many hosts.
-    if message.edition ?? 0 != 0, job.keys.contains(where: { $0.isOrIsIn("target") }) {
+    (job["schedule"], job["edition"]) = (nil, nil)
+    // Unlike the API, a file reads a missing mode as many hosts.
+    if job.keys.contains(where: { $0.isOrIsIn("target") }) {
       job["target.mode"] = job["target.mode"] ?? .number(UInt64(Target.Mode.one.rawValue))
     }
     if schedules.contains(where: { $0.name == "default" }) { job["zone"] = nil }
@@ -103,6 +103,11 @@ package struct JobSpec: Hashable, Sendable {
   ) {
     for field in type.fields where values.keys.contains(where: { $0.isOrIsIn(prefix + field.name) })
     {
+      if field.name == "undoes_all" {
+        writer.key("undoes")
+        writer.value("all")
+        continue
+      }
       writer.key(field.jsonName)
       switch (values[prefix + field.name], field.kind) {
       case (_, .message(let name)):

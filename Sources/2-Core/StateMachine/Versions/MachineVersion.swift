@@ -20,7 +20,7 @@ public enum MachineVersion: UInt32, Sendable, CaseIterable {
   /// Attempts record how they ended, so that a repeated report can be answered.
   case v2
   /// `VersionRule` lists what each of these versions changed.
-  case v3, v4, v5, v6, v7, v8, v9, v10, v11, v12
+  case v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13
 
   /// The release whose newest version this is. It freezes this version and all earlier ones.
   public var release: String? {
@@ -31,7 +31,7 @@ public enum MachineVersion: UInt32, Sendable, CaseIterable {
     case .v10: "0.4.0"
     case .v11: "0.5.0"
     case .v12: "0.6.0"
-    case .v1, .v3, .v4, .v5, .v6, .v7: nil
+    case .v1, .v3, .v4, .v5, .v6, .v7, .v13: nil
     }
   }
 
@@ -50,7 +50,7 @@ public enum MachineVersion: UInt32, Sendable, CaseIterable {
 extension StateMachine {
   public static let firstVersion = MachineVersion.v1.rawValue
   /// The newest version that this build knows.
-  public static let newestVersion = MachineVersion.v12.rawValue
+  public static let newestVersion = MachineVersion.v13.rawValue
 
   mutating func raiseVersion(
     _ command: RaiseVersionCommand, _ invocation: Invocation, _ output: inout ApplyOutput
@@ -87,6 +87,7 @@ extension StateMachine {
       checkSoon(sources: notificationState.incidents.sources.keys, &output)
     }
     if begins(.oneHostPerMachine) { uniteMachines(&output) }
+    if begins(.oneSetOfDefaults) { migrateToVersion13(invocation, &output) }
     versionSource = version.follows(.storedVersionSource) ? invocation.principal : ""
     return .success([])
   }

@@ -458,6 +458,12 @@ public struct VersionRule: Sendable {
   public static let runsKeepLabels = VersionRule(since: .v12)
   /// A scheduled run waits behind a requeue if each date has work of its own.
   public static let requeuesSpareDates = VersionRule(since: .v12)
+
+  // MARK: Version 13
+
+  /// Every job has the defaults of edition 2027, and the raise converts the stored ones. See
+  /// `JobMigration`.
+  public static let oneSetOfDefaults = VersionRule(since: .v13)
 }
 
 extension UInt32 {

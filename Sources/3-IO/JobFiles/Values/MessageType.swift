@@ -45,8 +45,8 @@ package struct MessageType: Sendable {
   /// The fields that are supported and not output-only.
   package private(set) var fields: [Field] = []
   package let name: String
-  /// Maps both names of each remaining field to whether it is output-only.
-  private(set) var unwritable: [String: Bool] = [:]
+  /// Both names of each remaining field.
+  private(set) var unwritable: Set<String> = []
 
   package init(_ message: (some WireMessage).Type) { self.init(named: message.typeName) }
 
@@ -57,6 +57,11 @@ package struct MessageType: Sendable {
     self = MessageType.all[index]
   }
 
+  /// Returns what to use instead of a deleted field, or nil if the key names none.
+  func replacement(forDeleted key: String) -> String? {
+    Schema.api[name]?.replacement(forDeleted: key)
+  }
+
   private static let all = LazyTable(count: Schema.api.messages.count) {
     MessageType(declared: Schema.api.messages[$0])
   }
@@ -65,8 +70,7 @@ package struct MessageType: Sendable {
     name = declared.name
     for field in declared.declaredFields {
       guard field.isWritable else {
-        unwritable[field.name] = field.options.isOutputOnly
-        unwritable[field.jsonName] = field.options.isOutputOnly
+        unwritable.formUnion([field.name, field.jsonName])
         continue
       }
       fields.append(

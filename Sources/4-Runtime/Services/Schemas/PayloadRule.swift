@@ -22,22 +22,9 @@ struct PayloadRule: Sendable {
     var schema: PayloadSchema?
     /// The steps that run other jobs, and so pass payloads on.
     let steps: [FlowStep]
-    let inheritsValues: Bool
-    let mentionsOutputs: Bool
 
     init(_ schema: PayloadSchema?, _ job: Job) {
       (self.schema, steps) = (schema, job.steps.filter(\.runsJob))
-      inheritsValues = job.withEditionDefaults.inheritValues == true
-      mentionsOutputs = (job.steps.map(\.command) + [job.command]).contains {
-        $0.contains(FlowStep.outputVariable)
-      }
-    }
-
-    /// Whether the job's steps are expected to pass outputs. A flow without `inheritValues` must show
-    /// that in a command, because its users rely on a missing parameter being rejected before it starts.
-    func passesOutputs(_ find: (String) -> Definition?) -> Bool {
-      inheritsValues || mentionsOutputs
-        || steps.contains { find($0.jobName)?.mentionsOutputs == true }
     }
   }
 
@@ -52,9 +39,8 @@ struct PayloadRule: Sendable {
     typealias Route = (steps: [FlowStep], flows: [PayloadSchema?], followsOutputs: Bool)
     var (rules, seen, open) = ([PayloadRule](), Set<[String]>(), [Route]())
     func extend(_ route: Route, by steps: [FlowStep], of flow: Definition) {
-      let passesOutputs = steps.contains(where: \.hasEarlierSteps) && flow.passesOutputs(find)
       open += steps.reversed().map {
-        let follows = route.followsOutputs || passesOutputs && $0.hasEarlierSteps
+        let follows = route.followsOutputs || $0.hasEarlierSteps
         return (route.steps + [$0], route.flows + [flow.schema], follows)
       }
     }

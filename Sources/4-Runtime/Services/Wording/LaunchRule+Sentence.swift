@@ -1,7 +1,14 @@
+internal import APISchema
 internal import Messages
 internal import StateMachine
 
 extension LaunchRule {
+  private static func replacement(forKey key: String) -> String {
+    [Job.typeName, FlowStep.typeName].lazy.compactMap {
+      Schema.api[$0]?.replacement(forDeleted: key)
+    }.first ?? FlowStep.undoesAllAdvice
+  }
+
   func sentence(about text: String) -> String {
     switch self {
     case .nul: "text must not contain a NUL character"
@@ -70,7 +77,20 @@ extension LaunchRule {
       a reused process cannot receive secret \(text) on a file descriptor: pass it as a file or in a \
       variable, or use --no-reuse
       """
-    case .unknownEdition: "unknown edition \(text): \(Edition.advice)"
+    case .unknownEdition:
+      "invalid edition \(text): \(Edition.problem(with: text.filter { $0 != "'" }) ?? "omit it")"
+    case .removedKey:
+      "\(text) was removed. \(Self.replacement(forKey: text.filter { $0 != "'" }))"
+    case .reachesSSHHosts:
+      """
+      the upgrade has kept job \(text) off the SSH hosts, but this definition would let it run there: \
+      add sshHosts: false to keep it off them, or sshHosts: true to allow that
+      """
+    case .leavesRunsHost:
+      """
+      the upgrade has kept step \(text) in the run's workspace, but this definition would let it run \
+      on other hosts: add shareWorkspace: true to keep it there, or shareWorkspace: false to allow that
+      """
     case .cleanupWithoutUndoes:
       """
       cleanup step \(text) must say what it undoes, because a requeue repeats that work: set undoes \

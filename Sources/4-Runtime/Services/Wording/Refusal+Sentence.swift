@@ -122,10 +122,6 @@ extension Refusal {
       "the source 'carillon' is reserved for built-in events: choose another source"
     case .jsonSyntax(_, let line, let column): "invalid JSON at line \(line), column \(column)"
     case .wrongType(_, let expected): "expected \(expected.name)"
-    case .unknownMember(let field, let allowed)
-    where field.hasSuffix("/edition")
-      && allowed.contains(where: ["capabilities", "handler"].contains):
-      "this cluster has no editions yet: remove the key, or upgrade all nodes to use edition 2027"
     case .unknownMember(let field, let allowed): Refusal.unknown(field, among: allowed)
     case .meaningless(let field): "\(Refusal.whyMeaningless(field)): omit it"
     case .numberExpected(_, let minimum, let maximum):

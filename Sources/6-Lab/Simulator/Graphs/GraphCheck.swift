@@ -4,11 +4,11 @@ import Units
 
 /// The checks of random graphs (see docs/internals/random-graphs.md).
 package enum GraphCheck: String, CaseIterable, Sendable {
-  /// Runs of edition 2027 follow the model.
+  /// Runs follow the model.
   case model
-  /// Rewriting a flow of edition 2027 changes nothing.
+  /// Rewriting a flow changes nothing.
   case rewrites
-  /// A flow without an edition behaves as in release 0.5.0, apart from the corrections.
+  /// A flow that the upgrade has migrated behaves as before, or warns that it has changed.
   case release
 
   package struct Report {
@@ -18,8 +18,7 @@ package enum GraphCheck: String, CaseIterable, Sendable {
     package var cases: Set<String> = []
   }
 
-  /// The machine version of release 0.5.0.
-  private static let releasedVersion: UInt32 = 11
+  private static let releasedVersion = StateMachine.newestVersion - 1
 
   package func run(seed: UInt64, mutations: StateMutations = []) -> Report {
     if self == .model {
@@ -27,7 +26,7 @@ package enum GraphCheck: String, CaseIterable, Sendable {
       return runs.run()
     }
     var (random, report) = (RandomStreams(seed: seed).runs, Report())
-    let graph = StepGraph(self == .rewrites ? .of2027 : .none, &random)
+    let graph = StepGraph(isNew: self == .rewrites, &random)
     let steps = graph.jobs[StepGraph.top]?.steps.filter { !$0.isCleanup }.map(\.name) ?? []
     let script = GraphScript(seed: seed, steps: steps)
     guard self == .rewrites else { return Self.compareReleases(graph, script, mutations) }
@@ -55,29 +54,18 @@ package enum GraphCheck: String, CaseIterable, Sendable {
   }
 
   private static func compareReleases(
-    _ graph: StepGraph, _ given: GraphScript, _ mutations: StateMutations
+    _ graph: StepGraph, _ script: GraphScript, _ mutations: StateMutations
   ) -> Report {
-    var (script, upgraded) = (given, graph)
-    // From machine version 12 on, a target gives up a forgotten host sooner, even in an earlier run.
-    script.mayForget = graph.jobs.values.allSatisfy { $0.target == nil }
-    var new = script.play(graph, mutations)
-    var old = script.play(graph, version: releasedVersion, mutations)
-    var report = Report(history: new.history)
-    upgraded.jobs = graph.jobs.mapValues { $0.upgraded(to: .of2027) }
-    report.compare(new, script.play(upgraded, mutations), after: "an upgrade of the jobs")
-    let raised = script.play(graph, version: releasedVersion, raises: true, mutations)
-    report.compare(old.runs(before: 1), raised, after: "an upgrade of the cluster during the run")
-    report.cases = GraphCorrection.remove(from: &old, &new, graph)
-    // A cancellation hides which step only one of the versions was about to start.
-    if let (one, other) = zip(old.events, new.events).first(where: { $0 != $1 }),
-      one.kind == .endOfRun, other.kind == .endOfRun, report.violation == nil, script.mayCancel,
-      Set([one.state, other.state]) == [.cancelled, .completed]
-    {
-      script.mayCancel = false
-      let whole = compareReleases(graph, script, mutations)
-      if !whole.cases.contains("sameToTheEnd") { return whole }
-    }
-    report.compare(old, new, after: "an upgrade of the cluster")
+    let old = script.play(graph, version: releasedVersion, mutations)
+    var report = Report(history: old.history)
+    let raised = script.play(graph, version: releasedVersion, raises: .duringRun, mutations)
+    report.compare(old.runs(before: 1), raised, after: "an upgrade during the run")
+    let new = script.play(graph, version: releasedVersion, raises: .beforeRun, mutations)
+    let isSame = old.events == new.events
+    report.cases = Set(new.warnings + (isSame ? ["sameToTheEnd"] : []))
+    // A warning excuses a difference, but not a run that is stuck.
+    let expected = new.warnings.isEmpty ? old : new
+    report.compare(expected, new, after: "an upgrade")
     return report
   }
 }

@@ -1,6 +1,6 @@
 import Messages
 
-/// The six rules for flows of edition 2027, and the promises about a run's limits. The model sees only
+/// The six rules for flows, and the promises about a run's limits. The model sees only
 /// what clients and workers see, and does not import the state machine.
 struct GraphModel {
   struct Run {

@@ -11,7 +11,7 @@ struct GraphRuns {
 
   init(seed: UInt64, _ mutations: StateMutations) {
     var random = RandomStreams(seed: seed).runs
-    var graph = StepGraph(.of2027, hasLimits: true, &random)
+    var graph = StepGraph(hasLimits: true, &random)
     if seed % 8 == 7 { graph.addTemporaryResource() }
     cluster = GraphCluster(graph, version: StateMachine.newestVersion, mutations)
     (self.random, model) = (random, GraphModel(graph: graph))

@@ -35,17 +35,20 @@ struct GraphScript {
     var failsEarly = false
     /// The first requeue that repeats work because its workspace or its host is gone.
     var restart: Int?
+    /// The keys that the jobs' warnings about the upgrade name.
+    var warnings: [String] = []
 
     func runs(before run: Int?) -> Trace {
       Trace(events: events.filter { $0.run < run ?? .max }, history: history, violation: violation)
     }
   }
 
+  /// When the cluster reaches the newest machine version.
+  enum Raise { case never, beforeRun, duringRun }
+
   let seed: UInt64
   /// The steps that a requeue may begin with.
   let steps: [String]
-  var mayCancel = true
-  var mayForget = true
 
   var losesHost: Bool { draw(100, "loses") < 30 }
 
@@ -54,14 +57,21 @@ struct GraphScript {
   }
 
   /// Runs a graph, and requeues it up to two times.
-  /// - Parameter raises: whether the cluster reaches the newest machine version during the first run.
   func play(
-    _ graph: StepGraph, version: UInt32 = StateMachine.newestVersion, raises: Bool = false,
+    _ graph: StepGraph, version: UInt32 = StateMachine.newestVersion, raises: Raise = .never,
     _ mutations: StateMutations
   ) -> Trace {
     let cluster = GraphCluster(graph, version: version, mutations)
+    if raises == .beforeRun {
+      cluster.raise(to: StateMachine.newestVersion)
+      cluster.reload()
+    }
     var (events, id, trace) = ([Event](), cluster.enqueue(), Trace(failsEarly: losesHost))
-    for run in 0..<(raises ? 1 : 3) {
+    trace.warnings = graph.jobs().flatMap { job -> [Warning] in
+      let answer = cluster.node.answer(.getJob, GetJobRequest(job: job.name)) ?? []
+      return (try? Job(decoding: answer))?.codedWarnings ?? []
+    }.filter { $0.code == .changedByUpgrade }.flatMap(\.subjects)
+    for run in 0..<(raises == .duringRun ? 1 : 3) {
       if run > 0 {
         let from = draw(4, "from \(run)") == 0 ? steps[draw(steps.count, "step \(run)")] : ""
         if from.isEmpty, events.last?.state == .completed { break }
@@ -70,7 +80,7 @@ struct GraphScript {
         let isGone = plan.parts.contains { $0.reason == .workspaceGone || $0.reason == .hostGone }
         (id, trace.restart) = (new, trace.restart ?? (isGone ? run : nil))
       }
-      finish(id, run, on: cluster, raises: raises, &events)
+      finish(id, run, on: cluster, raises: raises == .duringRun, &events)
       let reasons = cluster.nodes(of: id).compactMap(\.execution?.endReason)
       if reasons.contains(where: { $0.hasPrefix("OUTPUT_") }) { trace.failsEarly = true }
     }
@@ -89,7 +99,7 @@ struct GraphScript {
   ) {
     var (count, waits, away) = (0, 0, String?.none)
     var actions = [
-      (mayCancel ? draw(40, "cancel \(run)") : -1, "cancel"),
+      (draw(40, "cancel \(run)"), "cancel"),
       (1 + draw(8, "reload \(run)"), raises ? "raise" : "reload"),
       (losesHost && draw(3, "loss") / 2 == run ? 1 + draw(8, "lose") : -1, "lose"),
     ]
@@ -119,7 +129,7 @@ struct GraphScript {
         case "reload": cluster.reload()
         default:
           guard let host = cluster.running.last?.host else { continue }
-          if draw(3, "forgets") > 0 || !mayForget { away = host }
+          if draw(3, "forgets") > 0 { away = host }
           cluster.lose(host, forgets: away == nil)
         }
       } else if let event = start(run, on: cluster, after: events)

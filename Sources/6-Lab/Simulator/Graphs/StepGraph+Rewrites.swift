@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// Ways to write a graph of edition 2027 differently without changing its meaning.
+/// Ways to write a graph differently without changing its meaning.
 /// docs/internals/random-graphs.md explains their preconditions. Each returns the cases that it covers.
 extension StepGraph {
   /// Shuffles the steps of every flow.

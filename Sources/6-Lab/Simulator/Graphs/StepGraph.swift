@@ -12,7 +12,8 @@ struct StepGraph {
     #"{"properties":{"p":{"x-variable":true,"default":"default"},"q":{"x-variable":true}}}"#
 
   var jobs: [String: Job] = [:]
-  private let edition: Edition
+  /// False for the jobs of release 0.5.0, which an upgrade has to migrate.
+  private let isNew: Bool
   private let mayMove: Bool?
   private var count = 9
   /// A parameter has at most one writer, because an ambiguous parameter fails more steps than a variable.
@@ -28,8 +29,8 @@ struct StepGraph {
     var isPlaced = false
   }
 
-  init(_ edition: Edition, hasLimits: Bool = false, _ random: inout SeededGenerator) {
-    (self.edition, mayMove) = (edition, edition != .none && random.happens(150) ? true : nil)
+  init(isNew: Bool = true, hasLimits: Bool = false, _ random: inout SeededGenerator) {
+    (self.isNew, mayMove) = (isNew, isNew && random.happens(150) ? true : nil)
     addJob(Self.top, Context(hasLimits: hasLimits), &random)
   }
 
@@ -96,13 +97,12 @@ struct StepGraph {
   private mutating func addJob(_ name: String, _ outer: Context, _ random: inout SeededGenerator) {
     var (job, context, isTop) = (Job(name: name), outer, outer.depth == 0)
     let isFlow = isTop || outer.depth < 3 && random.happens(600)
-    job.edition = edition == .none ? nil : edition.rawValue
     if isTop || !outer.isPlaced && random.happens(300) {
       job.placement = Placement(required: isTop || random.happens(500) ? "role = web" : "role = lb")
       if random.happens(isTop ? 80 : 400) { job.target = Target(mode: .all, wave: 2) }
     }
     if job.target != nil { (context.isPlaced, context.hasLimits) = (true, false) }
-    let mayHaveWorkspace = isTop || job.placement == nil || isFlow && edition != .none
+    let mayHaveWorkspace = isTop || job.placement == nil || isFlow && isNew
     job.workspace = mayHaveWorkspace && random.happens(isTop ? 400 : 500)
     if !outer.isItem, isTop || random.happens(500) {
       job.payloadSchema = Bytes(Self.parameters.utf8)
@@ -123,8 +123,7 @@ struct StepGraph {
       // Steps whose order depends on their places in the file are drawn again.
       repeat {
         job.steps = drawOrder(isTop ? 3...6 : 2...3, &random)
-      } while job.earlier
-        != job.with({ $0.steps.reverse() }).earlier
+      } while job.earlier(isNew: isNew) != job.with({ $0.steps.reverse() }).earlier(isNew: isNew)
       for index in job.steps.indices { job.steps[index] = fill(index, of: job, context, &random) }
     } else {
       job.command = command(&random)
@@ -160,8 +159,8 @@ struct StepGraph {
   private mutating func fill(
     _ index: Int, of job: Job, _ outer: Context, _ random: inout SeededGenerator
   ) -> FlowStep {
-    var (step, inner, isNew) = (job.steps[index], outer, edition != .none)
-    let earlier = job.earlier[step.name] ?? []
+    var (step, inner) = (job.steps[index], outer)
+    let earlier = job.earlier(isNew: isNew)[step.name] ?? []
     let work = job.steps.filter { earlier.contains($0.name) && !$0.isCleanup }.map(\.name)
     if step.isCleanup, !step.undoesNothing {
       step.undoes = work.filter { _ in random.happens(500) }
@@ -221,7 +220,9 @@ extension Job {
   var stepPolicy: Execution.ChildPolicy { target == nil ? childPolicy : .failParent }
 
   /// For each step, the steps that the manual promises it waits for, directly or indirectly.
-  var earlier: [String: Set<String>] {
+  var earlier: [String: Set<String>] { earlier(isNew: true) }
+
+  fileprivate func earlier(isNew: Bool) -> [String: Set<String>] {
     var earlier = Dictionary(uniqueKeysWithValues: steps.map { ($0.name, Set<String>()) })
     func order(_ step: FlowStep, after needs: [String]) {
       for need in needs where need != step.name && earlier[need]?.contains(step.name) == false {
@@ -233,7 +234,7 @@ extension Job {
     for step in steps { order(step, after: step.needs) }
     for step in steps.reversed()
     where step.isCleanup && step.needs.isEmpty
-      || edition != nil && step.when == .failure && !step.undoesNothing
+      || isNew && step.when == .failure && !step.undoesNothing
     {
       order(step, after: steps.filter { !$0.isCleanup }.map(\.name))
     }

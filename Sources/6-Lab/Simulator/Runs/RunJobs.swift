@@ -1,4 +1,5 @@
 import Messages
+import StateMachine
 import Units
 
 /// Draws the definitions of the flows and fleet jobs that the operators work with. Every command
@@ -31,8 +32,8 @@ struct RunJobs {
   init(random: SeededGenerator) { self.random = random }
 
   /// Draws a new revision of a job that has no module.
-  /// - Parameter hasEditions: whether the cluster knows edition 2027. Every second revision then has it.
-  mutating func job(_ name: String, hasEditions: Bool) -> Job {
+  /// - Parameter version: the cluster's. Under version 12, every second revision has the edition.
+  mutating func job(_ name: String, at version: UInt32) -> Job {
     revision += 1
     var job = Job(name: name, queue: Self.queue)
     switch name {
@@ -55,19 +56,27 @@ struct RunJobs {
     if job.runsCommands, random.happens(300) {
       job.retry = RetryPolicy(retries: 1, backoff: .fixed, delay: .milliseconds(100))
     }
-    guard hasEditions, revision % 2 == 0 else { return job }
-    job.edition = Edition.of2027.rawValue
-    for index in job.steps.indices { job.steps[index].undoesAll = job.steps[index].isCleanup }
+    if version.follows(.editions), revision % 2 == 0 { job.edition = Edition.only }
+    job.steps = Self.statingUndoes(job.steps, at: version)
     return job
   }
 
+  private static func statingUndoes(_ steps: [FlowStep], at version: UInt32) -> [FlowStep] {
+    steps.map { step in
+      var step = step
+      step.undoesAll = step.isCleanup && version.follows(.editions)
+      return step
+    }
+  }
+
   /// Draws the jobs of a new release of the module. Some releases omit `moduleTask`.
-  mutating func moduleJobs(mayOmitTask: Bool) -> [Job] {
+  mutating func moduleJobs(mayOmitTask: Bool, at version: UInt32) -> [Job] {
     revision += 1
     var task = Job(name: Self.moduleTask, command: "\(Self.moduleTask) \(revision)")
     var rollout = Job(name: Self.moduleRollout)
     let hasTask = !mayOmitTask || random.happens(850)
-    rollout.steps = steps(running: hasTask ? [Self.moduleTask] : [])
+    rollout.steps = Self.statingUndoes(
+      steps(running: hasTask ? [Self.moduleTask] : []), at: version)
     rollout.target = target()
     if random.happens(400) { task.approval = Approval(by: .operator, notSelf: true) }
     if random.happens(400) { rollout.approval = Approval(by: .operator, notSelf: true) }
@@ -149,6 +158,7 @@ struct RunJobs {
       text("when", step.when == .always ? "always" : step.when == .failure ? "failure" : ""),
       #""allowFailure":\#(step.allowFailure)"#, text("forEach", step.forEach),
       number("parallel", step.parallel), text("on", step.on),
+      text("undoes", step.undoesAll ? "all" : ""),
     ])
   }
 

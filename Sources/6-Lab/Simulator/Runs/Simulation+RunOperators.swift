@@ -165,21 +165,23 @@ extension Simulation {
 
   // MARK: Definitions
 
-  private var hasEditions: Bool { runs.follower?.machine.version.follows(.editions) == true }
+  private var runsVersion: UInt32 { runs.follower?.machine.version ?? 0 }
 
-  private func drawRunJob(_ name: String) -> Job { runs.jobs.job(name, hasEditions: hasEditions) }
+  private func drawRunJob(_ name: String) -> Job { runs.jobs.job(name, at: runsVersion) }
 
   private func updateRunJob() {
     let job = drawRunJob(random.runs.pick(RunJobs.standalone) ?? "")
     let fields = ["target", "child_policy", "approval", "deduplication", "retry"]
-    let mask = [job.steps.isEmpty ? "command" : "steps"] + fields + (hasEditions ? ["edition"] : [])
+    let mask =
+      [job.steps.isEmpty ? "command" : "steps"] + fields
+      + (runsVersion.follows(.editions) ? ["edition"] : [])
     send(.updateJob, UpdateJobRequest(job: job, updateMask: mask))
   }
 
   /// Uploads a new bundle and applies a new manifest. If the second command overtakes the first, it
   /// is rejected.
   private func deploy(mayOmitTask: Bool) {
-    var jobs = runs.jobs.moduleJobs(mayOmitTask: mayOmitTask)
+    var jobs = runs.jobs.moduleJobs(mayOmitTask: mayOmitTask, at: runsVersion)
     let manifest = RunJobs.manifest(of: jobs)
     let bundle = ContentHash(of: manifest)
     for index in jobs.indices { jobs[index].bundle = bundle.description }

@@ -163,7 +163,8 @@ extension ManifestPart {
       "timeout", .duration(maximum: FlowCheck.maxDuration), "the job's timeout",
       "The time limit for each attempt of the step.", since: .v10),
     ManifestKey(
-      "retries", .number(0...1_000), "the job's retries", "The number of retries of the step.",
+      "retries", .number(0...1_000), "the job's retries",
+      "The number of retries of the step. A sub-flow is retried as a whole.",
       since: .v10),
     ManifestKey(
       "retryDelay", .duration(maximum: FlowCheck.maxDuration), "the job's delay",
@@ -172,7 +173,7 @@ extension ManifestPart {
       "condition", .text(maximum: 1_024), "none",
       "A filter, such as `params.env = prod`. The step is skipped unless it matches.", since: .v11),
     ManifestKey(
-      "undoes", .texts, "`all`; edition 2027 requires the key",
+      "undoes", .texts, "none; a cleanup step requires the key",
       """
       The steps whose work this cleanup step undoes. Instead of the list, write `none`, or `all` for \
       all steps that it depends on.
@@ -192,7 +193,7 @@ extension ManifestPart {
       since: .v11),
     ManifestKey(
       "launcherOptions", .labels, "none", "Options for the command's launcher.", since: .v11),
-    ManifestKey("undoesAll", .flag, "false", "The same as `undoes: all`.", since: .v12),
+    ManifestKey("undoesAll", .flag, "", "", since: .v12).removed,
     ManifestKey(
       "inputs", .labels, "none",
       """
@@ -200,18 +201,16 @@ extension ManifestPart {
       `params.NAME`, `payload.PATH`, `item` or `item.PATH`.
       """, since: .v12),
     ManifestKey(
-      "spread", .flag, "false in edition 2027, unless the step's job chooses its own workers",
+      "spread", .flag, "false, unless the step's job chooses its own workers",
       "Run the step and its items on any host that the flow's placement selects.", since: .v12),
     ManifestKey(
-      "shareWorkspace", .flag, "false in edition 2027 for a job with steps",
+      "shareWorkspace", .flag, "false for a job with steps",
       "Let the step's job use the run's workspace, if both jobs have `workspace`.", since: .v12),
     ManifestKey(
-      "repeatOnChange", .flag, "the job's setting",
+      "repeatOnChange", .flag, "true",
       "Make a requeue repeat this step if its inputs then differ.", since: .v12),
-    ManifestKey(
-      "retryScope", ManifestValue<FlowStep.RetryScope>.choice.kind, "`flow` in edition 2027",
-      "Whether the `retries` of a step that runs a flow apply to that flow, or to each of its commands.",
-      since: .v12),
+    ManifestKey("retryScope", ManifestValue<FlowStep.RetryScope>.choice.kind, "", "", since: .v12)
+      .removed,
     ManifestKey(
       "expectReboot", .flag, "false",
       "The command reboots its host. The step succeeds when the host is back with a new boot ID.",

@@ -10,7 +10,7 @@ extension FieldTable<Job> {
   static let job = FieldTable(
     [
       general, retry, timeouts, concurrency, timing, resources, payloads, retention, launch, flows,
-      startLimits, attemptRules, requestRules, listening, editions,
+      startLimits, attemptRules, requestRules, listening, switches,
     ].flatMap { $0 })
 
   static let maxDuration = TimeSpan.hours(24 * 30)

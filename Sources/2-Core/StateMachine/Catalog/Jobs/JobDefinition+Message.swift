@@ -30,6 +30,7 @@ extension JobDefinition {
     limits.files = resources.openFiles
     limits.fileSize = resources.fileBytes
     var stored = JobValidation.stored(job)
+    if version.follows(.oneSetOfDefaults) { stored.edition = Edition.only }
     // Without a schedule, the zone is kept in the job until one is added.
     if job.schedule.isEmpty { stored.zone = job.zone }
     if !version.follows(.completeJobMessages) { adjustUpToVersion8(&stored, of: job, at: version) }

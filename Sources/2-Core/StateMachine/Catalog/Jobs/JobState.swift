@@ -31,6 +31,8 @@ struct JobState: Sendable {
   var isAttached = false
   /// The owner that a client set when it applied a set of jobs, or empty.
   var owner = ""
+  /// What the upgrade has left for the job's owner to review.
+  var migration: MigrationMarks = []
   /// Oldest first.
   var renames: [JobRename] = []
   var deletion = Deletion.none
@@ -173,7 +175,8 @@ struct JobState: Sendable {
     var record = RecordWriter(capacity: 256)
     record.byte(
       (isDisabledByFile ? 2 : 1) + (valueAuthors == nil ? 0 : 2) + (renames.isEmpty ? 0 : 8)
-        + (codeAuthor.isEmpty ? 0 : 16))
+        + (codeAuthor.isEmpty ? 0 : 16) + (migration.isEmpty ? 0 : 32))
+    if !migration.isEmpty { record.number(UInt64(migration.rawValue)) }
     if !codeAuthor.isEmpty { record.text(codeAuthor) }
     if !renames.isEmpty { JobRename.write(renames, to: &record) }
     if let valueAuthors { record.texts(valueAuthors.value) }
@@ -212,9 +215,12 @@ struct JobState: Sendable {
   ) -> (job: JobState, definition: JobDefinition)? {
     var record = RecordReader(bytes)
     let head = record.byte()
-    let format = head & ~24
+    let format = head & ~56
     guard (1...4).contains(format) else { return nil }
     var job = JobState()
+    if head & 32 != 0 {
+      job.migration = MigrationMarks(rawValue: UInt32(truncatingIfNeeded: record.number()))
+    }
     if head & 16 != 0 { job.codeAuthor = record.text() }
     if head & 8 != 0 { job.renames = JobRename.read(from: &record) }
     job.isDisabledByFile = format == 2 || format == 4

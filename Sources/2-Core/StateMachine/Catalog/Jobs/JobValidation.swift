@@ -20,6 +20,7 @@ enum JobValidation {
     } else if job.handler.isEmpty, job.steps.isEmpty {
       throw .required("\(path).handler")
     }
+    if version.follows(.oneSetOfDefaults) { try job.refuseRemovedKeys(path) }
     try checkBasicFields(of: job, path)
     try checkPayloadFields(of: job, path)
     try FieldTable.job.check(job, path, at: version)
@@ -171,7 +172,9 @@ enum JobValidation {
     guard version.follows(.bootJobs) else { return job }
     var job = job
     if job.schedule == Job.bootSchedule { (job.schedule, job.atBoot) = ("", true) }
-    if job.edition == 0 { job.edition = nil }
+    if job.edition ?? 0 == 0 {
+      job.edition = version.follows(.oneSetOfDefaults) ? Edition.only : nil
+    }
     if job.placement == Placement() { job.placement = nil }
     if job.target == Target() { job.target = nil }
     if job.masking == MaskingPolicy() { job.masking = nil }

@@ -7,7 +7,7 @@ extension StateMachine {
     .init("create_time", .time),
     "owner", "command", "user", "event", "host", .init("failing", .flag),
     .init("last_state", .oneOf(ExecutionState.allCases.filter(\.isTerminal).map(\.name))),
-    "team", .init("edition", .oneOf(Edition.allCases.map(\.text))), .init("watched", .flag),
+    "team", .init("changed_by_upgrade", .flag), .init("watched", .flag),
     "labels.",
   ]
 
@@ -24,7 +24,7 @@ extension StateMachine {
     case "user": return .text(jobs[version: current].definition.message.user)
     case "event": return .text(jobs[version: current].definition.listenerPattern ?? "")
     case "team": return .text(access.teams.owner(of: module(ofJob: slot)) ?? "")
-    case "edition": return .text(jobs[version: current].definition.message.knownEdition.text)
+    case "changed_by_upgrade": return .flag(!jobs[job: slot].migration.isDisjoint(with: .changes))
     case "watched": return .flag(jobs[version: current].definition.policy.isWatched)
     case "enabled": return .flag(jobs[version: current].definition.isEnabled)
     case "create_time": return .time(jobs[job: slot].created)

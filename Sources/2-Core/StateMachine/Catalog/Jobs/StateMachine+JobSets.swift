@@ -36,6 +36,9 @@ extension StateMachine {
       }
       let restores = restoredJob(named: job.name, by: request) != nil
       plans.append(try plan(completed(job), with: wanted[job.name], restores: restores, path))
+      if !request.validateOnly || !request.compareOnly, let slot = plans[index].slot {
+        try checkReach(of: plans[index].definition, replacing: slot, path)
+      }
     }
     try checkFormerNames(in: request, for: command.principal)
     let pruned = prunedJobs(request)
@@ -106,6 +109,13 @@ extension StateMachine {
       }
     }
     return answer(output) { response.encoded() }
+  }
+
+  /// Returns a job of an `ApplyJobs` request as it will be stored.
+  func completed(_ job: Job) -> Job {
+    let slot = jobs.slot(named: job.name).flatMap { jobs[job: $0].isHidden ? nil : $0 }
+    let whole = job.keepingNewerFields(of: slot.map(currentMessage) ?? Job(), at: version)
+    return JobValidation.normalized(namingModule(whole), at: version)
   }
 
   private func checkVersions(of request: ApplyJobsRequest) throws(Refusal) {
@@ -229,7 +239,7 @@ extension StateMachine {
       item.change = .created
       item.changedFields = plan.scheduleSet?.changedFields ?? []
       if request.validateOnly {
-        item.after = plan.message
+        item.after = plan.message.shown(at: version)
         return item
       }
       let slot = create(
@@ -258,7 +268,7 @@ extension StateMachine {
     let owner = request.owner.isEmpty || isDeclared ? oldOwner : request.owner
     if version.follows(.jobOwnersAreShown), owner != oldOwner { item.changedFields.append("owner") }
     item.change = item.changedFields.isEmpty ? .unchanged : .updated
-    item.after = plan.message
+    item.after = plan.message.shown(at: version)
     var effects =
       Rendering.warnings(aboutMoving: slot, to: plan.message, in: self)
       + warnings(aboutKeysOf: slot, changingTo: plan.message)

@@ -36,6 +36,10 @@ extension StateMachine {
     return modules.modules.first { id != .none && $0.id == id }?.name ?? ""
   }
 
+  func currentMessage(of slot: Int32) -> Job {
+    jobs[version: jobs[job: slot].current].definition.message
+  }
+
   func expect(_ version: UInt64, of job: Int32) throws(Refusal) {
     let number = jobs[job: job].number
     guard version == 0 || version == number else {
@@ -120,6 +124,7 @@ extension StateMachine {
     jobs[job: slot].definedAt = nil
     if event != "job.enabled", event != "job.disabled" {
       jobs[job: slot].stepAuthor = stepAuthor(of: definition, replacing: slot, by: principal)
+      noteEdit(ofMigrated: slot, to: definition)
     }
     jobs[job: slot].valueAuthors = valueAuthors(of: definition, replacing: slot, by: principal)
     jobs[job: slot].codeAuthor = codeAuthor(of: definition, replacing: slot, by: principal)
@@ -156,6 +161,7 @@ extension StateMachine {
 
   mutating func addVersion(
     _ slot: Int32, _ definition: JobDefinition, after previous: JobSnapshot,
+    isMigration: Bool = false,
     _ output: inout ApplyOutput
   ) {
     recordEarlierVersions(of: slot, current: previous, &output)
@@ -174,7 +180,9 @@ extension StateMachine {
     jobs[job: slot].number += 1
     // The watchdog and boot jobs count from this time, so an unrelated schedule must not move it.
     let isSameJob = jobs[job: slot].definedAt != nil && previous.schedule == timing(ofJob: slot)
-    if !isSameJob || !self.version.follows(.jobUnits) { jobs[job: slot].updated = time }
+    if !isMigration, !isSameJob || !self.version.follows(.jobUnits) {
+      jobs[job: slot].updated = time
+    }
     updateWatch(of: slot, isResumed: !jobs[version: old].definition.isEnabled, &output)
     watchBoots(for: slot, &output)
     noteRevision(of: slot, after: previous, &output)

@@ -61,7 +61,7 @@ extension Manifest {
     try Manifest.completeFlow(of: &job, item, at: version)
     try Manifest.completeRequestRules(of: &job, item)
     for field in FieldTable.launch + FieldTable.startLimits + FieldTable.attemptRules
-      + FieldTable.requestRules + FieldTable.editions
+      + FieldTable.requestRules + FieldTable.switches
     {
       guard let entry = field.manifest else { continue }
       try field.check(

@@ -42,6 +42,8 @@ public struct ManifestKey: Sendable {
   public var meaning: String
   /// The first machine version that allows the key.
   public var since: MachineVersion
+  /// Whether only machine version 12 allows the key.
+  var isRemoved = false
 
   init(
     _ name: String, _ value: Value, _ defaultValue: String, _ meaning: String,
@@ -62,10 +64,11 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
   case placement, secret, masking, notify, step, target, logs
   case rate, claim, window, deduplication, approval
 
-  public var keys: [ManifestKey] { ManifestPart.table[self] ?? [] }
+  public var keys: [ManifestKey] { allKeys.filter { !$0.isRemoved } }
+  var allKeys: [ManifestKey] { ManifestPart.table[self] ?? [] }
 
   func value(of key: String) -> ManifestKey.Value {
-    guard let found = keys.first(where: { $0.name == key }) else {
+    guard let found = allKeys.first(where: { $0.name == key }) else {
       preconditionFailure("ManifestPart.table has no key '\(key)' for \(self)")
     }
     return found.value
@@ -81,9 +84,8 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
         "A version label for display. It does not have to be unique."),
       description,
       ManifestKey(
-        "edition", ManifestValue<UInt32>.edition.kind, "none",
-        "The [edition](editions.md) of the jobs and listeners that do not name their own.",
-        since: .v12),
+        "edition", ManifestValue<UInt32>.edition.kind, "2027", "Optional, as in a job.", since: .v12
+      ),
       ManifestKey(
         "capabilities", .object(.capabilities), "none",
         "The jobs, events and routes that the module provides."),

@@ -12,8 +12,12 @@ struct ManifestObject {
     guard case .object(let members) = json else {
       throw .wrongType("manifest\(path)", expected: .object)
     }
-    let allowed = part.keys.filter { version >= $0.since }.map(\.name)
+    let known = part.allKeys.filter { version >= $0.since }
+    let allowed = known.filter { !$0.isRemoved || !version.follows(.oneSetOfDefaults) }.map(\.name)
     for member in members where !allowed.contains(member.key) {
+      if known.contains(where: { $0.name == member.key }) {
+        throw .badLaunch("manifest\(path)/\(member.key)", rule: .removedKey, text: member.key)
+      }
       throw .unknownMember("manifest\(path)/\(member.key)", allowed: allowed)
     }
     self.members = members

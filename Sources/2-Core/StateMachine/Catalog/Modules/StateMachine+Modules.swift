@@ -49,6 +49,13 @@ extension StateMachine {
     try checkLimits(of: plan, isEnabled: enables)
     try checkSteps(of: module.definitions, without: old.definitions.map(\.name))
     try checkEventTypes(of: module)
+    for (index, item) in plan.items.enumerated() {
+      guard let slot = item.slot else { continue }
+      let path =
+        item.subscription == nil
+        ? "jobs/handlers/\(index)" : "events/listeners/\(index - module.handlers.count)"
+      try checkReach(of: item.definition, replacing: slot, "manifest/capabilities/\(path)")
+    }
     // A disabled module has no registered jobs, so there are no changes to report.
     if enables { response.changes = plan.changes }
     response.changes += changesOfAttachedJobs(of: module)

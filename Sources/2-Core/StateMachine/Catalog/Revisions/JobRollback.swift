@@ -19,8 +19,10 @@ struct JobRollback {
   /// latest import. The update changes neither. It would be rejected if it named a field of a later
   /// machine version.
   private static func mask(at version: UInt32) -> [String] {
-    FieldTable.job.fields.filter { $0.isTopLevel && version >= $0.since }.map(\.path)
-      .filter { $0 != "enabled" && $0 != "import_record" }
+    let removed = version.follows(.oneSetOfDefaults) ? FieldTable.removedKeys.map(\.path) : []
+    let kept = ["enabled", "import_record"] + removed
+    return FieldTable.job.fields.filter { $0.isTopLevel && version >= $0.since }.map(\.path)
+      .filter { !kept.contains($0) }
   }
 
   init(to revision: RevisionRecord, _ request: RollbackJobRequest, at version: UInt32) {
@@ -95,7 +97,7 @@ extension StateMachine {
     -> CommandOutcome
   {
     let rollback = try JobRollback(command)
-    let request = keepingEdition(inRollback: rollback.update)
+    let request = converted(rollback: rollback.update)
     guard let job = request.job else { throw .required("job") }
     // The job may have been deleted and created again since the leader read its version.
     guard jobs.slot(named: job.name).map({ jobs[job: $0].id.text }) == job.id else {
@@ -103,6 +105,15 @@ extension StateMachine {
     }
     return try updateJob(
       request, command, restoring: version.follows(.jobUnits) ? rollback.extras : nil, &output)
+  }
+
+  /// Gives the version that a rollback restores the keys that keep its behaviour.
+  func converted(rollback request: UpdateJobRequest) -> UpdateJobRequest {
+    guard version.follows(.editions), let old = request.job, let slot = jobs.slot(named: old.name)
+    else { return request }
+    var request = request
+    request.job = conversion(ofVersionsOf: slot, running: old.steps)(old)
+    return request
   }
 
   /// Returns nil if `old` does not include its schedules.

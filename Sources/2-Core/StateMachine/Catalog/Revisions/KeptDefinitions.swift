@@ -149,7 +149,11 @@ extension StateMachine {
         jobs.directory.renamed.successor(of: $0, since: item.namedAt)
       }
     }
-    guard let definition = known ?? stored else { throw gone }
+    guard var definition = known ?? stored else { throw gone }
+    if version.follows(.oneSetOfDefaults), definition.message.needsMigration {
+      definition = definition.converted(
+        by: conversion(ofVersionsOf: job, running: definition.steps))
+    }
     let name = jobs[job: job].name
     guard mayRun(definition, of: job, principal) else {
       throw .revision(RevisionRefusal(.notPermitted, job: name, version: number))

@@ -62,20 +62,17 @@ extension StateMachine {
   func getJobVersion(_ request: GetJobVersionRequest, _ visibility: Visibility) throws(Refusal)
     -> QueryStep
   {
-    let slot = jobs.slot(nameOrID: request.job)
-    let others = encodedJobs(
-      runBy: slot.flatMap { flowDefinition(of: $0)?.steps } ?? [], visibility)
+    let convert = jobs.slot(nameOrID: request.job).map {
+      conversion(ofVersionsOf: $0, running: flowDefinition(of: $0)?.steps ?? [], visibility)
+    }
     return try readRevision(request.version, of: request.job, visibility) {
-      revision, original, current in
+      [version] revision, original, current in
       var message = original
-      message.job = revision.snapshot.effective
+      message.job = revision.snapshot.effective.shown(at: version)
       message.schedules = (revision.snapshot.schedules ?? []).map { Rendering.definition(of: $0) }
-      if let current, message.schedulesRecorded {
+      if let current, let convert {
         var restored = current.restoring(revision.snapshot)
-        restored.definition.resource = restored.definition.message
-          .upgraded(to: current.definition.message.knownEdition) {
-            others[$0].flatMap { try? Job(decoding: $0) }
-          }.encoded()
+        restored.definition = restored.definition.converted(by: convert)
         message.rollbackChanges = restored.changes(since: current)
       }
       return message.encoded()

@@ -66,7 +66,8 @@ extension StateMachine {
     let commit = isApply ? (try? ApplyJobsRequest(decoding: command.item.body))?.commit : nil
     for var revision in completedRevisions {
       revision.commit = commit ?? ""
-      (revision.author, revision.restored) = (command.principal, restored ?? 0)
+      revision.author = command.kind == .raiseVersion ? "" : command.principal
+      revision.restored = restored ?? 0
       revision.cause = revision.previous == nil ? .created : command.kind.revisionCause
       output.put(RevisionRecord.key(revision.job, revision.number), revision.encoded())
     }
@@ -181,6 +182,7 @@ extension CommandKind {
     case .disableJob: .disabled
     case .createSchedule, .updateSchedule, .deleteSchedule: .scheduleChanged
     case .rollbackJob: .rolledBack
+    case .raiseVersion: .upgraded
     default: .updated
     }
   }

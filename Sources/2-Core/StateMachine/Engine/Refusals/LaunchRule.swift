@@ -33,8 +33,13 @@ public enum LaunchRule: UInt8, Hashable, Sendable, CaseIterable {
   /// A secret on a descriptor can be read only once in a process.
   case reuseWithDescriptor = 50
   case unknownEdition = 64
-  /// The job's edition requires each cleanup step to say what it undoes.
+  /// Each cleanup step must say what it undoes.
   case cleanupWithoutUndoes = 65
   case rebootWithoutCommand = 66
   case rebootWithLauncher = 67
+  case removedKey = 68
+  /// The definition omits the key with which the upgrade has kept its job off the SSH hosts.
+  case reachesSSHHosts = 69
+  /// The definition omits the key with which the upgrade has kept a step on the run's host.
+  case leavesRunsHost = 70
 }

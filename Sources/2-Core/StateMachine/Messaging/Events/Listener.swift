@@ -1,4 +1,4 @@
-public import Messages
+import Messages
 public import Units
 
 /// A job that is started by events.
@@ -126,15 +126,6 @@ extension EventRecord {
   fileprivate var isAboutPart: Bool {
     isSystem && name.utf8.starts(with: "execution.".utf8)
       && (try? JSON(parsing: payload))?["part"] != nil
-  }
-}
-
-extension Job {
-  /// Whether the event of one host of a run can start the job, if `includeParts` allows that.
-  public var selectsEventsOfParts: Bool {
-    let states = ExecutionState.allCases.filter(\.isTerminal)
-    return states.contains { EventPattern.matches(event, $0.eventName) }
-      && Listener(self)?.options.matcher?.excludesParts != true
   }
 }
 

@@ -106,17 +106,6 @@ public struct EventMatcher: Sendable, Hashable {
     return left[0] != left[1] || !origins.isEmpty
   }
 
-  /// Whether the predicate rejects every event about a part of a run, as `NOT payload.parent:*` does.
-  var excludesParts: Bool {
-    let paths = ["parent", "part"].map { [PayloadTerm.Step.key(Bytes($0.utf8))] }
-    let tests = predicate.payloadPaths.nodes.flatMap(\.terms).filter {
-      paths.contains($0.path) && $0.value == nil
-    }
-    return predicate.expression.remainder { term in
-      tests.contains { $0.bit == term.payloadBit } ? true : nil
-    } == .any([])
-  }
-
   func maxPredicateWork(for event: EventRecord) -> Int { predicate.maxWork(for: event) }
 
   /// Compares bytes, because strings that are equivalent in Unicode can still select different

@@ -19,7 +19,7 @@ extension StateMachine {
       return CommandScope(defining(job)).adding(codeItems(from: nil, to: job))
     case .updateJob, .rollbackJob:
       var request = try read(UpdateJobRequest.self)
-      if command.kind == .rollbackJob { request = keepingEdition(inRollback: request) }
+      if command.kind == .rollbackJob { request = converted(rollback: request) }
       return CommandScope(updating(request)).adding(
         codeItems(of: request) + scheduleItems(of: command))
     case .renameJob: return scope(renaming: try read(RenameJobRequest.self))

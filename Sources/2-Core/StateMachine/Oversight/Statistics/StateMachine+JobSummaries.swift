@@ -76,7 +76,7 @@ extension StateMachine {
     try HostFilter.check(filter)
     let onHosts = HostFilter(filter, in: self)
     let decodes = filter.terms.count {
-      $0.field.hasPrefix("labels.") || ["command", "user", "edition"].contains($0.field)
+      $0.field.hasPrefix("labels.") || ["command", "user"].contains($0.field)
     }
     var (found, examined, work) = ([JobSummaryKey](), UInt64(0), 0)
     for slot in jobs.order where isListed(slot, in: request.module, visibility) {

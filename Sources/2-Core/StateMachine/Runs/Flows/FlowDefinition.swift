@@ -5,7 +5,7 @@ import Units
 struct FlowDefinition: Sendable, Hashable {
   /// The steps, sorted so that each follows the steps that it needs.
   let steps: [FlowStep]
-  /// The same steps as runs have them from machine version 11 on: with the defaults of the job's edition,
+  /// The same steps as runs have them from machine version 11 on: with their defaults,
   /// and with the implied needs and the order of that version.
   let wholeRunSteps: [FlowStep]
   /// The names of the cleanup steps that name no `needs`, and therefore wait for all other steps.

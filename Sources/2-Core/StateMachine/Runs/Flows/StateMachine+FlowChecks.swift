@@ -1,5 +1,5 @@
-import Messages
-import Units
+public import Messages
+public import Units
 
 /// Rejects flows that cannot run, before any part of them is created.
 extension StateMachine {
@@ -103,6 +103,16 @@ extension StateMachine {
       open += flowDefinition(of: slot)?.steps ?? []
     }
     return names
+  }
+
+  /// Returns the visible jobs that the steps run, at any depth. They are encoded, so that the caller can
+  /// decode them on another thread.
+  public func encodedJobs(runBy steps: [FlowStep], _ visibility: Visibility) -> [String: Bytes] {
+    jobsOfSteps(steps).filter { shows(job: $0, to: visibility) }.reduce(into: [:]) { found, name in
+      found[name] = jobs.slot(nameOrID: name).map {
+        jobs[version: jobs[job: $0].current].definition.resource
+      }
+    }
   }
 
   // MARK: Executions

@@ -6,7 +6,7 @@ import Units
 extension StateMachine {
   /// A command that was typed for immediate use must not surprise anyone by starting days later.
   static let oneOffStartLimit = TimeSpan.hours(1)
-  /// How long a one-off command of edition 2027 waits for a host, because a person is waiting for it.
+  /// How long a one-off command waits for a host, because a person is waiting for it.
   private static let oneOffHostWait = TimeSpan.seconds(15)
 
   mutating func runCommand(
@@ -80,7 +80,7 @@ extension StateMachine {
     try LaunchCheck.path(request.directory, "\(path)directory")
     try LaunchCheck.environment(request.environment, "\(path)environment")
     _ = try Bounds.check(span: request.timeout, "\(path)timeout", .hours(24 * 30))
-    guard let edition = Edition(rawValue: request.edition) else {
+    guard request.edition == 0 || request.edition == Edition.only else {
       throw .badLaunch("\(path)edition", rule: .unknownEdition, text: String(request.edition))
     }
     var enqueue = EnqueueRequest()
@@ -88,13 +88,15 @@ extension StateMachine {
       request.queue, request.priority, request.labels
     )
     (enqueue.placement, enqueue.target) = (request.placement, request.target)
-    if edition != .none, request.target?.isSpread == true, request.target?.waitForHost == nil {
+    let hasEdition = request.edition != 0 || version.follows(.oneSetOfDefaults)
+    if hasEdition, request.target?.isSpread == true, request.target?.waitForHost == nil {
       enqueue.target?.waitForHost = Self.oneOffHostWait
     }
     let draft = try ExecutionDraft(enqueue, path)
     var job = Job(name: OneOffJob.name(for: id))
     (job.command, job.user, job.directory) = (request.command, request.user, request.directory)
-    (job.environment, job.queue, job.edition) = (request.environment, request.queue, edition.stored)
+    (job.environment, job.queue) = (request.environment, request.queue)
+    job.edition = hasEdition ? Edition.only : nil
     job.expectReboot = request.expectReboot
     job.timeouts = Timeouts(attempt: request.timeout, startWithin: Self.oneOffStartLimit)
     // Nobody has promised that the command is safe to repeat.

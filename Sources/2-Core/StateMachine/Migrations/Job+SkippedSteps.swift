@@ -1,0 +1,54 @@
+import Messages
+import Units
+
+extension FlowStep {
+  var maySkipAsCleanup: Bool { when == .failure || isCleanup && !condition.isEmpty }
+}
+
+extension Job {
+  private static let never = "backfill = true AND backfill = false"
+
+  /// Before machine version 13, a step that needed only skipped cleanup steps could be skipped with them.
+  /// It would now run after a success, so this states when it ran.
+  mutating func keepSkippedSteps() {
+    let continues = childPolicy == .continue || childPolicy == .ignore
+    var fallbacks: Set<String> = []
+    for name in ((try? FlowCheck.ordered(steps)) ?? []).map(\.name) {
+      guard let index = steps.firstIndex(where: { $0.name == name }), !steps[index].isCleanup
+      else { continue }
+      var step = steps[index]
+      let needs = steps.filter { step.needs.contains($0.name) }
+      guard !needs.isEmpty, needs.allSatisfy(\.maySkipAsCleanup) else { continue }
+      let tolerated = steps.filter { other in
+        other.allowFailure
+          && needs.contains { $0.when == .failure && $0.needs.contains(other.name) }
+      }
+      let conditions = needs.filter { $0.when == .always }.map { "(\($0.condition))" }
+      if conditions.isEmpty,
+        continues || !tolerated.isEmpty || !fallbacks.isDisjoint(with: step.needs)
+      {
+        // The step continues a fallback.
+        (step.when, step.undoesNothing) = (.failure, true)
+        step.needs += tolerated.map(\.name).filter { !step.needs.contains($0) }
+        fallbacks.insert(name)
+      } else {
+        // Any other failure has ended the run before this step.
+        let condition = conditions.isEmpty ? Self.never : conditions.joined(separator: " OR ")
+        step.condition =
+          step.condition.isEmpty ? condition : "(\(step.condition)) AND (\(condition))"
+      }
+      var changed = self
+      changed.steps[index] = step
+      if changed.hasValidSteps { self = changed }
+    }
+  }
+
+  private var hasValidSteps: Bool {
+    let version = VersionRule.oneSetOfDefaults.since.rawValue
+    do {
+      try FlowCheck.steps(of: self, "steps", at: version)
+      try FlowCheck.stepSettings(of: self, "steps", at: version)
+      return true
+    } catch { return false }
+  }
+}

@@ -1,0 +1,192 @@
+public import Messages
+import Units
+
+/// Converts the definitions of machine version 12 and earlier. A job gets explicit keys that keep what it
+/// runs, where and when, and a mark for each change that no key can prevent.
+///
+/// The raise to version 13 applies this, and `clusterctl upgrade check` shows the same result beforehand.
+public struct JobMigration: Sendable {
+  public struct Outcome: Sendable {
+    public var job: Job
+    public var marks: MigrationMarks = []
+  }
+
+  /// The jobs by their names and by their IDs, because a step may have either.
+  private let jobs: [String: Job]
+  private let hasSSHHosts: Bool
+  /// The jobs that are steps of a flow whose placement may select SSH hosts without naming them.
+  private var placedByFlows: Set<String> = []
+  /// The sub-flows that take over the retries of the steps that run them.
+  private var gains: [String: StepRetries] = [:]
+
+  /// Prepares the migration of a whole cluster.
+  /// - Parameter scheduled: the names of the jobs that have a schedule.
+  public init(of all: [Job], scheduled: Set<String>, hasSSHHosts: Bool) {
+    self.init(beside: all, hasSSHHosts: hasSSHHosts)
+    var callers: [String: [(flow: Job, retries: StepRetries)]] = [:]
+    for flow in all where !flow.steps.isEmpty {
+      for step in flow.withEditionDefaults.steps where step.runsJob {
+        guard let name = jobs[step.jobName]?.name else { continue }
+        callers[name, default: []].append((flow, StepRetries(forCommandsOf: step)))
+        if flow.selectsByExclusion || Job.onlyExcludes(step.on) { place(name) }
+      }
+    }
+    // Retries on a sub-flow's own steps apply to all its runs, so nothing else may start it, and its
+    // callers must agree. A flow of another module may belong to another team.
+    for job in all where !scheduled.contains(job.name) && job.event.isEmpty && !job.atBoot {
+      guard let all = callers[job.name], let wanted = all.first?.retries,
+        all.allSatisfy({ $0.retries == wanted && $0.flow.module == job.module }),
+        !wanted.isOverridden(by: job)
+      else { continue }
+      gains[job.name] = wanted
+    }
+  }
+
+  /// Prepares the conversion of single versions, which changes none of the other jobs.
+  init(beside others: [Job], hasSSHHosts: Bool) {
+    let byID = others.filter { !$0.id.isEmpty }.map { ($0.id, $0) }
+    jobs = Dictionary(byID + others.map { ($0.name, $0) }) { $1 }
+    self.hasSSHHosts = hasSSHHosts
+  }
+
+  private mutating func place(_ name: String) {
+    guard let job = jobs[name], placedByFlows.insert(job.name).inserted else { return }
+    for step in job.steps where step.runsJob { place(step.jobName) }
+  }
+
+  /// Returns the job as machine version 13 stores it. A job that is already in that form stays the same.
+  public func outcome(of job: Job) -> Outcome {
+    let old = job.withEditionDefaults
+    var result = Outcome(job: job.withoutRemovedKeys)
+    if !job.hasEdition { stateDefaults(of: old, in: &result) }
+    for index in job.steps.indices where old.repeatOnChange == false {
+      result.job.steps[index].repeatOnChange = job.steps[index].repeatOnChange ?? false
+    }
+    moveRetries(of: old, in: &result)
+    if old.cleanupScope == .needs { result.job.keepSkippedSteps() }
+    result.marks.formUnion(changes(of: old))
+    return result
+  }
+
+  /// Writes the defaults of a job without an edition, but omits the keys that cannot matter.
+  private func stateDefaults(of old: Job, in result: inout Outcome) {
+    var job = result.job
+    job.edition = Edition.only
+    job.includeParts = old.includeParts
+    if old.hasShellLines || old.steps.contains(where: { old.running(step: $0.name).hasShellLines })
+    {
+      job.stopOnError = old.stopOnError
+    }
+    if !job.handler.isEmpty, job.module.isEmpty || job.isSetByCode { job.awaitWork = old.awaitWork }
+    // In a job file, a target without a mode would select many hosts.
+    if job.target?.mode == .unspecified { job.target?.mode = .one }
+    if !job.steps.isEmpty { job.mayMove = old.mayMove }
+    for (index, step) in old.steps.enumerated() {
+      if step.shareWorkspace == true, job.steps[index].shareWorkspace == nil {
+        result.marks.insert(.keptOnRunsHost)
+      }
+      job.steps[index] = step
+      job.steps[index].retryScope = .unspecified
+    }
+    if job.sshHosts == nil, job.isCommand || !job.steps.isEmpty {
+      let isAffected = job.maySelectSSHHosts || placedByFlows.contains(job.name)
+      if isAffected { result.marks.insert(.keptOffSSHHosts) }
+      // A request can give any job a target.
+      if isAffected || hasSSHHosts && job.placement.orEmpty.required.isEmpty {
+        job.sshHosts = false
+      }
+    }
+    result.job = job
+  }
+
+  // MARK: Retries
+
+  /// The retries that a step passes to each command of its sub-flow.
+  private struct StepRetries: Equatable {
+    let count: UInt32?
+    let delay: TimeSpan?
+
+    init(forCommandsOf step: FlowStep) {
+      (count, delay) = step.retryScope == .commands ? (step.retries, step.retryDelay) : (nil, nil)
+    }
+
+    func isOverridden(by flow: Job) -> Bool { applied(to: flow.steps) == flow.steps }
+
+    func applied(to steps: [FlowStep]) -> [FlowStep] {
+      steps.map { step in
+        var step = step
+        if !step.runsJob {
+          (step.retries, step.retryDelay) = (step.retries ?? count, step.retryDelay ?? delay)
+        }
+        return step
+      }
+    }
+  }
+
+  private func moveRetries(of old: Job, in result: inout Outcome) {
+    for (index, step) in old.steps.enumerated() where step.runsJob && step.retryScope == .commands {
+      guard let flow = jobs[step.jobName], !flow.steps.isEmpty else { continue }
+      let retries = StepRetries(forCommandsOf: step)
+      if gains[flow.name] == retries || retries.isOverridden(by: flow) {
+        (result.job.steps[index].retries, result.job.steps[index].retryDelay) = (nil, nil)
+      } else {
+        result.marks.insert(.retriesWholeFlow)
+      }
+    }
+    guard let gain = gains[old.name] else { return }
+    result.job.steps = gain.applied(to: result.job.steps)
+    result.marks.insert(.gainedRetries)
+  }
+
+  // MARK: Changes that no key prevents
+
+  /// Errs on the side of a warning, because a script or a handler may write any output.
+  private func changes(of old: Job) -> MigrationMarks {
+    var marks: MigrationMarks = []
+    var seen: Set<String> = [old.name]
+    let writesOutputs = old.steps.count > 1 && mayWriteOutputs(old.steps, &seen)
+    let others = old.steps.filter(\.runsJob).compactMap { jobs[$0.jobName] }
+    let hasParameters = ([old] + others).contains { $0.parameters != nil }
+    let passesValues =
+      old.parameters != nil && !others.isEmpty
+      || old.steps.contains { !$0.payload.isEmpty || !$0.forEach.isEmpty }
+    if old.inheritValues == false, writesOutputs && hasParameters || passesValues {
+      marks.insert(.values)
+    }
+    let readsResults = old.steps.contains {
+      (try? StepCondition(parsing: $0.condition))?[.results].isEmpty == false
+    }
+    if old.strictOutputs == false, writesOutputs || readsResults { marks.insert(.outputs) }
+    if old.cleanupScope == .needs, old.steps.contains(where: \.maySkipAsCleanup) {
+      marks.insert(.cleanup)
+    }
+    let hasLauncher = !old.launcher.isEmpty || old.steps.contains { !$0.launcher.isEmpty }
+    if old.interruptionUsesRetry == true, hasLauncher, old.retry?.onLost != .fail {
+      marks.insert(.interruptions)
+    }
+    if old.exactIntegers == false, old.runsJavaScript { marks.insert(.integers) }
+    return marks
+  }
+
+  private func mayWriteOutputs(_ steps: [FlowStep], _ seen: inout Set<String>) -> Bool {
+    steps.contains { step in
+      guard step.runsJob else { return step.mentionsOutputFile }
+      guard seen.insert(step.jobName).inserted, let job = jobs[step.jobName] else { return false }
+      return !job.handler.isEmpty || FlowStep(command: job.command).mentionsOutputFile
+        || mayWriteOutputs(job.steps, &seen)
+    }
+  }
+}
+
+extension Job {
+  /// Whether `sshHosts` decides where the job runs.
+  var maySelectSSHHosts: Bool {
+    target?.isSpread == true || selectsByExclusion || steps.contains { Job.onlyExcludes($0.on) }
+  }
+
+  fileprivate var selectsByExclusion: Bool { Job.onlyExcludes(placement.orEmpty.required) }
+
+  fileprivate static func onlyExcludes(_ selector: String) -> Bool {
+    (try? PlacementRule(Placement(required: selector)))?.required?.matches(SessionState()) == true
+  }
+}

@@ -1,0 +1,158 @@
+import Messages
+import Units
+
+/// Migrates the stored state when the machine version rises to 13.
+extension StateMachine {
+  /// The jobs that the raise converts. A deleted job only finishes its runs.
+  private var migratedSlots: [Int32] {
+    jobs.order.filter { !jobs[job: $0].isDeleting || jobs[job: $0].isSuspended }
+  }
+
+  /// The input of `JobMigration` for this cluster.
+  public var jobMigration: JobMigration {
+    let slots = migratedSlots
+    // The job of a listener from before machine version 12 does not name its event.
+    let listeners = Set(modules.modules.flatMap(\.listeners).map(\.job))
+    let scheduled = slots.map { jobs[job: $0] }.filter {
+      !$0.schedules.isEmpty || listeners.contains($0.id)
+    }
+    return JobMigration(
+      of: slots.map(identifiedMessage), scheduled: Set(scheduled.map(\.name)),
+      hasSSHHosts: !hosts.added.all.isEmpty)
+  }
+
+  private func identifiedMessage(of slot: Int32) -> Job {
+    var job = jobs[version: jobs[job: slot].current].definition.namedMessage
+    job.id = jobs[job: slot].id.text
+    return job
+  }
+
+  /// All jobs change in one entry, because a flow and its sub-flows must change together. Runs under way
+  /// keep the versions that they have pinned, and so finish by the rules under which they began.
+  mutating func migrateToVersion13(_ command: Invocation, _ output: inout ApplyOutput) {
+    if settings.idempotencyKeys == MachineSettings().idempotencyKeys {
+      settings.idempotencyKeys = MachineSettings.defaults(at: version).idempotencyKeys
+      output.put(Keys.key(.setting), settings.encoded())
+    }
+    let migration = jobMigration
+    func convert(_ definition: inout JobDefinition) {
+      definition = definition.converted { migration.outcome(of: $0).job }
+    }
+    for slot in migratedSlots {
+      output.onProgress?()
+      let old = jobs[version: jobs[job: slot].current].definition
+      let outcome = migration.outcome(of: old.namedMessage)
+      guard case let new = old.converted(by: { _ in outcome.job }), new != old else { continue }
+      let previous = fullSnapshot(ofJob: slot)
+      if var declaration = jobs[job: slot].lastDeclaration {
+        convert(&declaration.definition)
+        jobs[job: slot].lastDeclaration = declaration
+      }
+      jobs[job: slot].migration = outcome.marks
+      jobs[job: slot].definedAt = nil
+      addVersion(slot, new, after: previous, isMigration: true, &output)
+      writeRevisions(of: command, &output)
+    }
+    // A deploy would otherwise take the new keys for an operator's edits, and never remove them.
+    for (index, old) in modules.modules.enumerated() {
+      output.onProgress?()
+      var module = old
+      for item in module.handlers.indices { convert(&module.handlers[item].definition) }
+      for item in module.subscriptions.indices { convert(&module.subscriptions[item].definition) }
+      guard module != old else { continue }
+      modules.modules[index] = module
+      output.put(Keys.key(.module, module.id), module.encoded())
+    }
+    rebuildListeners()
+  }
+
+  /// Returns a function that gives an earlier version of a job the keys that keep its behaviour today.
+  /// - Parameter steps: the steps whose jobs the function may need.
+  func conversion(
+    ofVersionsOf slot: Int32, running steps: [FlowStep], _ visibility: Visibility? = nil
+  )
+    -> @Sendable (Job) -> Job
+  {
+    let names = jobsOfSteps(steps).filter { name in
+      visibility.map { shows(job: name, to: $0) } ?? true
+    }
+    let others = names.reduce(into: [String: Job]()) { found, name in
+      found[name] = jobs.slot(nameOrID: name).map(identifiedMessage)
+    }
+    guard version.follows(.oneSetOfDefaults) else {
+      let hasEdition = currentMessage(of: slot).hasEdition
+      return { $0.converted(toEdition: hasEdition) { others[$0] } }
+    }
+    let migration = JobMigration(
+      beside: Array(others.values), hasSSHHosts: !hosts.added.all.isEmpty)
+    let isKeptOff = jobs[job: slot].migration.contains(.keptOffSSHHosts)
+    return { old in
+      var job = migration.outcome(of: old).job
+      if isKeptOff, !old.hasEdition { job.sshHosts = job.sshHosts ?? false }
+      return job
+    }
+  }
+
+  // MARK: Later edits
+
+  /// Rejects a definition that omits a key with which the migration has kept the job off further hosts.
+  /// Such a definition was probably written for the earlier defaults, and may be applied unattended.
+  func checkReach(of definition: JobDefinition, replacing slot: Int32, _ path: String)
+    throws(Refusal)
+  {
+    let marks = jobs[job: slot].migration
+    guard !marks.isSubset(of: .changes) else { return }
+    let (old, new) = (currentMessage(of: slot), definition.message)
+    let isManifest = path.utf8.starts(with: "manifest/".utf8)
+    // If the old definition selects no SSH hosts itself, then a flow's placement does.
+    if marks.contains(.keptOffSSHHosts), new.sshHosts == nil, new.isCommand || !new.steps.isEmpty,
+      new.maySelectSSHHosts || !old.maySelectSSHHosts
+    {
+      let field = path + (isManifest ? "/sshHosts" : ".ssh_hosts")
+      throw .badLaunch(field, rule: .reachesSSHHosts, text: definition.name)
+    }
+    guard marks.contains(.keptOnRunsHost), new.workspace else { return }
+    for (index, step) in new.steps.enumerated()
+    where step.runsJob && step.shareWorkspace == nil && step.on.isEmpty {
+      guard old.steps.contains(where: { $0.name == step.name && $0.shareWorkspace == true }),
+        let other = jobs.slot(nameOrID: step.jobName).map(currentMessage), other.workspace,
+        step.spread ?? other.choosesWorkers
+      else { continue }
+      let key = isManifest ? "shareWorkspace" : "share_workspace"
+      let field = FlowCheck.field(path + (isManifest ? "/steps" : ".steps"), index, key)
+      throw .badLaunch(field, rule: .leavesRunsHost, text: step.name)
+    }
+  }
+
+  /// Removes the warnings of a job that is about to be edited, and each guard whose key the edit changes.
+  mutating func noteEdit(ofMigrated slot: Int32, to definition: JobDefinition) {
+    guard case var marks = jobs[job: slot].migration, !marks.isEmpty else { return }
+    let (old, new) = (currentMessage(of: slot), definition.message)
+    marks.subtract(.changes)
+    if new.sshHosts != false { marks.remove(.keptOffSSHHosts) }
+    let shared = Set(old.steps.filter { $0.shareWorkspace == true }.map(\.name))
+    if !new.steps.contains(where: { shared.contains($0.name) && $0.shareWorkspace == true }) {
+      marks.remove(.keptOnRunsHost)
+    }
+    jobs[job: slot].migration = marks
+  }
+}
+
+extension JobDefinition {
+  /// The message with the values that the earliest machine versions store only in the definition.
+  fileprivate var namedMessage: Job {
+    var job = message
+    (job.name, job.module, job.handler) = (name, module, handler)
+    return job
+  }
+
+  /// Returns the definition with other keys. `convert` must not change the values that the definition
+  /// also has outside its message.
+  func converted(by convert: (Job) -> Job) -> JobDefinition {
+    let old = namedMessage
+    guard case let new = convert(old), new != old else { return self }
+    var definition = self
+    definition.resource = new.encoded()
+    return definition
+  }
+}

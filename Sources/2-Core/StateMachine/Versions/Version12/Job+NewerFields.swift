@@ -1,0 +1,40 @@
+import Messages
+import Units
+
+extension Job {
+  /// Completes a definition that replaces `stored`. One that omits the edition may come from a client
+  /// that predates editions, so it keeps the fields that such a client cannot see.
+  func keepingNewerFields(of stored: @autoclosure () -> Job, at version: UInt32) -> Job {
+    guard version.follows(.editions), !version.follows(.oneSetOfDefaults), edition == nil else {
+      return self
+    }
+    var (job, stored, unset) = (self, stored(), Job())
+    for field in FieldTable.job.leaves
+    where field.since.rawValue.follows(.editions) && field.isSame(self, unset) {
+      field.copy(stored, &job)
+    }
+    if approval == nil { job.approval = nil }
+    if job.timeouts?.maxOverrun == nil { job.timeouts = timeouts }
+    // A client that sends an event also knows the options that belong to it.
+    for field in FieldTable.listening where !event.isEmpty { field.copy(self, &job) }
+    if !isCommand { job.expectReboot = expectReboot }
+    // A longer list is rejected later.
+    job.steps =
+      steps.count > FlowCheck.maxSteps
+      ? steps
+      : steps.map { step in
+        guard let old = stored.steps.first(where: { $0.name == step.name }) else { return step }
+        var step = step
+        step.spread = step.spread ?? old.spread
+        step.shareWorkspace = step.shareWorkspace ?? old.shareWorkspace
+        step.repeatOnChange = step.repeatOnChange ?? old.repeatOnChange
+        if step.retryScope == .unspecified { step.retryScope = old.retryScope }
+        if step.lacksUndoes { step.undoesAll = old.undoesAll }
+        if step.inputs.isEmpty { step.inputs = old.inputs }
+        if !step.runsJob, old.expectReboot { step.expectReboot = true }
+        if !step.runsJob, old.keepBackground { step.keepBackground = true }
+        return step
+      }
+    return job
+  }
+}

@@ -1,0 +1,64 @@
+import Messages
+import Units
+
+/// The keys of a job that machine version 12 accepts, and that later versions reject.
+extension FieldTable<Job> {
+  static let removedFlowKeys: [JobField] = [
+    row("inherit_values", \.inheritValues, "inheritValues", .optional(.flag), since: .v12),
+    row("strict_outputs", \.strictOutputs, "strictOutputs", .optional(.flag), since: .v12),
+    row("repeat_on_change", \.repeatOnChange, "repeatOnChange", .optional(.flag), since: .v12),
+  ].map(\.removed)
+
+  static let otherRemovedKeys: [JobField] = [
+    row("exact_integers", \.exactIntegers, "exactIntegers", .optional(.flag), since: .v12),
+    row(
+      "interruption_uses_retry", \.interruptionUsesRetry, "interruptionUsesRetry", .optional(.flag),
+      since: .v12),
+    row("cleanup_scope", \.cleanupScope, "cleanupScope", .choice, since: .v12) {
+      scope, field throws(Refusal) in
+      if case .unrecognized(let number) = scope { throw .unknownValue(field, value: number) }
+    },
+  ].map(\.removed)
+
+  static let removedKeys = removedFlowKeys + otherRemovedKeys
+}
+
+extension DefinitionField<Job> {
+  fileprivate var removed: Self {
+    var field = self
+    field.manifest = manifest.map {
+      InManifest(objects: $0.objects, key: $0.key.removed, read: $0.read)
+    }
+    return field
+  }
+}
+
+extension ManifestKey {
+  var removed: ManifestKey {
+    var key = self
+    key.isRemoved = true
+    return key
+  }
+}
+
+extension Job {
+  /// Rejects a removed key. `Services` has done so too, unless the version has risen since its check.
+  func refuseRemovedKeys(_ path: String) throws(Refusal) {
+    for field in FieldTable.removedKeys where !field.isSame(self, Job()) {
+      throw .badLaunch("\(path).\(field.path)", rule: .removedKey, text: field.path)
+    }
+    if let index = steps.firstIndex(where: { $0.retryScope != .unspecified }) {
+      let field = FlowCheck.field("\(path).steps", index, "retry_scope")
+      throw .badLaunch(field, rule: .removedKey, text: "retry_scope")
+    }
+  }
+
+  var needsMigration: Bool { !hasEdition || withoutRemovedKeys != self }
+
+  var withoutRemovedKeys: Job {
+    var job = self
+    for field in FieldTable.removedKeys { field.copy(Job(), &job) }
+    for index in steps.indices { job.steps[index].retryScope = .unspecified }
+    return job
+  }
+}
