@@ -69,6 +69,15 @@ import Units
     #expect((try? values.thousandths("a", in: 1...100_000)) == expected)
   }
 
+  @Test func theEquivalentCommandHasDecimalsToo() {
+    let typed: [String: String?] = [
+      "resources.cpu_permille": "0.5", "retry.multiplier_permille": "1.5",
+    ]
+    let values = FormTests.posted(shown: JobEditor.fields(Job()), typed: typed)
+    let command = JobEditor.command(CLICommand("job update", "a"), values).text
+    #expect(command.contains("--cpu 0.5") && command.contains("--retry-multiplier 1.5"))
+  }
+
   @Test func thousandthsAreShownAsADecimal() {
     let numbers: [UInt32] = [0, 1, 500, 2_000, 1_250]
     #expect(numbers.map(FormValues.text(ofThousandths:)) == ["", "0.001", "0.5", "2.0", "1.25"])

@@ -19,9 +19,7 @@ import Units
     (copy.expectReboot, copy.keepBackground) = (true, true)
     copy.launcherOptions = [Label("host", "db1")]
     copy.secrets = [SecretReference(name: "a", delivery: .file("A")), SecretReference(name: "b")]
-    (list.shareWorkspace, list.retryScope, copy.spread, copy.repeatOnChange) = (
-      false, .flow, true, false
-    )
+    (list.shareWorkspace, copy.spread, copy.repeatOnChange) = (false, true, false)
     copy.inputs = [Label("list", "outputs.list.rows"), Label("file", "item")]
     clean.forEach = "/outputs/list/files"
     return [list, copy, clean]
@@ -108,10 +106,9 @@ import Units
   @Test func newSettingsOfAStepAreSaved() throws {
     var wanted = Self.stored
     (wanted[1].spread, wanted[1].inputs) = (nil, [Label("a", "params.b")])
-    (wanted[2].undoes, wanted[2].undoesAll, wanted[2].retryScope) = ([], true, .commands)
+    (wanted[2].undoes, wanted[2].undoesAll) = ([], true)
     let typed = [
       "steps[1].spread": "", "steps[1].inputs": "a = params.b\r\n", "steps[2].undoes": "all",
-      "steps[2].retry_scope": FlowStep.RetryScope.commands.word,
     ]
     #expect(try save(typed) == wanted)
   }

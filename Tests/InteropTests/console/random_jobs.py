@@ -80,7 +80,8 @@ def job(random, name):
         return random.choice(DURATIONS)
 
     options = {
-        "edition": 2027,
+        "stopOnError": random.choice([True, False]),
+        "sshHosts": random.choice([True, False]),
         "description": random.choice(TEXTS),
         "enabled": False,
         "queue": "other",

@@ -13,7 +13,6 @@ from playwright.sync_api import expect
 from scriptless import Form
 
 FLOW = """\
-edition: 2027
 name: {name}
 schedules:
   - {{name: nightly, cron: "30 2 1 1 *", zone: Europe/Berlin}}
@@ -30,6 +29,7 @@ MISTAKES = [
     ("name: bad\ncommand: x\ntimeouts:\n  attempt: soon\n", 4),
     ("edition: 1999\nname: bad\ncommand: x\n", 1),
     ('{"name": "bad",\n "command": "x",\n "priority": "high"}', 3),
+    ("name: bad\ncommand: x\ninheritValues: false\n", 3),
     ("name: bad\ncommand: x\npriority: 12\n", 3),
     ("name: bad\ncommand: x\non: 'role = ('\n", 3),
     ("name: bad\ncommand: x\nschedule: 61 * * * *\n", 3),
@@ -179,19 +179,36 @@ class Editors(EditorTest):
         self.saves(stale.submit())
         self.saves(stale.submit(), "No changes")
         job = self.site.get("/jobs/mine")
-        self.assertEqual((job["command"], job.get("edition")), ("two", None))
+        self.assertEqual(job["command"], "two")
+
+    def test_a_save_keeps_the_switches_that_a_job_states(self) -> None:
+        stated = {"mayMove": True, "stopOnError": False, "sshHosts": True}
+        step = {"name": "a", "command": "one", "repeatOnChange": False}
+        self.apply({"name": "stated", "steps": [step]} | stated)
+        self.saves(self.form("/jobs/stated/edit").submit(**{"steps[0].command": "two"}))
+        self.saves(self.form("/jobs/stated/yaml").replace("two", "three"))
+        job = self.site.get("/jobs/stated")
+        self.assertEqual({key: job.get(key) for key in stated}, stated)
+        self.assertEqual(job["steps"], [step | {"command": "three"}])
+        self.saves(self.form("/jobs/stated/edit").submit(stop_on_error=""))
+        self.assertNotIn("stopOnError", self.site.get("/jobs/stated"))
+
+    def test_a_cleanup_step_must_say_what_it_undoes(self) -> None:
+        steps = [{"name": "a", "command": "true"}, {"name": "b", "command": "true", "needs": ["a"]}]
+        self.apply({"name": "tidied", "steps": steps})
+        refused = self.form("/jobs/tidied/edit").submit(**{"steps[1].when": "ALWAYS"})
+        self.assertEqual(refused.status, 400, refused.text)
+        self.saves(refused.submit(**{"steps[1].undoes": "a"}))
+        self.assertEqual(self.site.get("/jobs/tidied")["steps"][1]["undoes"], ["a"])
 
     def test_a_save_keeps_stops_owners_and_modules(self):
         listed = [{"name": name, "cron": "0 3 1 1 *"} for name in ("gone", "kept")]
-        file = {"name": "owned", "edition": 2027, "command": "one", "schedules": listed}
+        file = {"name": "owned", "command": "one", "schedules": listed}
         self.apply(file, "--owner", "billing")
         self.site.ctl("schedule", "pause", "owned/kept")
         self.site.ctl("job", "disable", "owned")
         kept, text = self.schedules("owned")["kept"], self.form("/jobs/owned/yaml")
         self.assertIn("overwrites changes that you make here", text.text)
-        self.assertIn(
-            "removes the job's edition", text.replace("edition: 2027\n", "", _preview="1").text
-        )
         self.assertIn(
             "owned/gone will be deleted", text.replace("gone", "added", _preview="1").text
         )
@@ -268,7 +285,7 @@ class Editors(EditorTest):
             self.page.evaluate("() => document.documentElement.scrollHeight"), 1600
         )
         expect(self.main.locator(".step-card[open]")).to_have_count(0)
-        expect(self.field("Edition")).to_be_visible()
+        self.assertNotIn("edition", self.page.content().lower())
         graph = self.main.locator("#step-graph")
         hidden = graph.locator(".flow").evaluate("(box) => box.scrollWidth - box.clientWidth")
         self.assertEqual((graph.locator(".step").count(), hidden), (4, 0))

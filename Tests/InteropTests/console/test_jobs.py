@@ -27,7 +27,7 @@ class Jobs(ConsoleTest):
         job = self.site.get("/jobs/sweep")
         made = job["retries"], job["labels"], job["config"]
         self.assertEqual(made, (1, {"team": "ops"}, {"depth": 2}))
-        self.assertEqual(job["edition"], 2027)
+        self.assertNotIn("edition", job)
 
         self.sees("cluster default")
 

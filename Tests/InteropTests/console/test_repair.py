@@ -119,7 +119,7 @@ class Repair(ConsoleTest):
     def test_cancelling_a_run_with_all_its_rows_spares_the_cleanup(self):
         steps = [
             {"name": "lock", "command": "true"},
-            {"name": "unlock", "command": "sleep 600", "when": "ALWAYS"},
+            {"name": "unlock", "command": "sleep 600", "when": "ALWAYS", "undoes": ["lock"]},
         ]
         self.create("roll", steps=steps, target={"mode": "ALL"})
         run = self.site.enqueue("roll")

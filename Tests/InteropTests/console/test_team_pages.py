@@ -47,7 +47,7 @@ class Teams(ConsoleTest):
         team = site.get("/teams/billing")
         found = [team[key] for key in ("operators", "queues", "hosts")]
         self.assertEqual(found, [["ann", "bob"], ["backups"], [host]])
-        site.post("/jobs", name="invoices", module="billing", command="true", edition=2027)
+        site.post("/jobs", name="invoices", module="billing", command="true")
         self.open("/jobs")
         self.sees("billing", within=self.row("invoices"))
         for size in PHONE, WIDE:
@@ -55,9 +55,6 @@ class Teams(ConsoleTest):
             photograph(self.page, f"jobs-of-teams-{size['width']}")
         self.press("Team billing")
         expect(self.row("")).to_have_text([re.compile("invoices")])
-        self.press("Jobs not on edition 2027")
-        expect(self.row("invoices")).to_have_count(0)
-        self.sees("patch-kernel")
         self.open("/teams/billing")
         expect(self.row("", "#jobs")).to_have_text([re.compile("invoices")])
         photograph(self.page, "team")

@@ -15,10 +15,12 @@ extension FormRow {
     flag(info.path, value, info.flag, info.label, hint: info.plainSummary)
   }
 
-  /// An absent value is shown as true, which is the default unless the edition decides it.
+  /// A switch of `Job.switches` has three choices, so that the form shows whether the job states it.
+  /// Any other absent value means true.
   static func optionalCheckbox(for info: FieldInfo, _ value: any Path<Bool?>) -> FormRow {
-    if Edition.switches.contains(info.path) {
-      let kind = Field.Kind.choice([("", "Default"), ("true", "Yes"), ("false", "No")])
+    if let isOnByDefault = Job.switches[info.path] {
+      let unset = isOnByDefault ? "Default (yes)" : "Default (no)"
+      let kind = Field.Kind.choice([("", unset), ("true", "Yes"), ("false", "No")])
       let field: @Sendable (Record) -> Field = {
         Field(info.path, info.label, kind, $0[keyPath: value]?.description ?? "", hint: info.help)
       }

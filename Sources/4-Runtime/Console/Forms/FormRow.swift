@@ -16,8 +16,8 @@ struct FormRow<Record: WireMessage>: Sendable {
   private var items: (@Sendable (String) -> [String])?
   /// Whether leading and trailing spaces are significant.
   private var isExact = false
-  /// Whether the form shows a decimal number for a value that the API and the flag take in thousandths.
-  private var isInThousandths = false
+  /// Whether the flag is cleared with 0, because it does not accept an empty value.
+  private var isDecimal = false
   private var isCumulative = false
 
   init(
@@ -71,17 +71,14 @@ struct FormRow<Record: WireMessage>: Sendable {
     var row = FormRow(path, flag, field) { values, record throws(Failure) in
       record[keyPath: value] = try values.thousandths(path, in: range) ?? 0
     }
-    row.isInThousandths = true
+    row.isDecimal = true
     return row
   }
 
   /// Returns the command with the option that sets this field to the form's value.
   func adding(to command: CLICommand, _ values: FormValues) -> CLICommand {
     let text = isExact ? values[path] : values.text(path)
-    if isInThousandths {
-      let number = try? values.thousandths(path, in: 0...UInt32.max)
-      return command.option(named: flag, number.map { String($0) } ?? text)
-    }
+    if isDecimal { return command.option(named: flag, text.isEmpty ? "0" : text) }
     if isCumulative {
       let initial = values.fields.first { $0.name == path }?.initial ?? ""
       let old = initial.split(separator: "\n").map { String($0) }

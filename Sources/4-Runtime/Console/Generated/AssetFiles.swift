@@ -964,7 +964,7 @@ td:has(> .names) { max-width: none; padding-block: 4px }
 }
 .step-card:has([data-part=when] [value=""]:checked) [data-part=undoes]:has(:placeholder-shown),
 .step-card:has([data-part=runs] [value=command]:checked)
-  :is([data-part=job], [data-part=retry_scope], [data-part=share_workspace]),
+  :is([data-part=job], [data-part=share_workspace]),
 .step-card:has([data-part=runs] [value=""]:checked) details:has([data-part=user]),
 .step-card:has([data-part=runs] [value=""]:checked) [data-part=command] { display: none }
 .parameter { grid-template-columns: repeat(6, minmax(0, 1fr)); align-items: start }

@@ -43,7 +43,7 @@ enum OverviewPage {
     let withAlerts =
       try await parts.load("Consumers") { try await ConsumerPages.withAlerts(context) } ?? []
     let approvals =
-      try await parts.load("Approvals") { try await ApprovalPages.waiting(context) } ?? nil
+      try await parts.load("Approvals") { try await ApprovalPages.waiting(context) }
     let summary = attention?.summary ?? SummarizeJobsResponse()
     let down = status.members.filter { !$0.up && $0.role != .announced }.map { member in
       let (name, address) = (member.name, HTML.code(member.address))

@@ -45,8 +45,7 @@ struct EventGraph {
       Methods.ModuleService.listModules, ListModulesRequest(pageSize: EventGraph.maxRecords))
     let consumers: ListConsumersResponse? = try await context.readIfServed(
       Methods.ConsumerService.listConsumers, ListConsumersRequest(pageSize: EventGraph.maxRecords))
-    // A leader of an earlier release rejects this filter, and has no such jobs.
-    let own: ListJobsResponse? = try? await context.readIfServed(
+    let own: ListJobsResponse? = try await context.readIfServed(
       Methods.JobService.listJobs,
       ListJobsRequest(pageSize: EventGraph.maxRecords, filter: "event:*"))
     let listed = Set(modules.modules.flatMap(\.listeners).map(\.job))

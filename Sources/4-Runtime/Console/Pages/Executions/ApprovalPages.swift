@@ -7,14 +7,8 @@ enum ApprovalPages {
   private static let filter = "approval = WAITING"
   private static let fingerprintName = "_fingerprint"
 
-  /// Returns nil if the leader runs an earlier release, which does not support the filter.
-  static func waiting(_ context: RequestContext) async throws -> ListExecutionsResponse? {
-    do {
-      return try await context.executions(
-        filter, context.moduleTerm, maximum: 10, oldestFirst: true)
-    } catch let problem as HTTPProblem where problem.failure.code == .invalidArgument {
-      return nil
-    }
+  static func waiting(_ context: RequestContext) async throws -> ListExecutionsResponse {
+    try await context.executions(filter, context.moduleTerm, maximum: 10, oldestFirst: true)
   }
 
   static func section(_ list: ListExecutionsResponse?, _ context: RequestContext) -> HTML {

@@ -50,7 +50,7 @@ enum BulkAction: String, CaseIterable, Sendable {
     }
     var (typed, skipped) = (TypedSearch(form["filter"]).filter(), HTML())
     let includesDismissed = form.values.flag(Self.dismissedField.name)
-    // A leader of a release before 0.6.0 does not know this field.
+    // An invalid filter is reported by the preview below.
     if self == .requeue, !typed.isEmpty, !includesDismissed,
       case let some = Selection(filter: FilterText.all([typed, "dismissed = true"])),
       let count = try? await start(some, form.values, isDryRun: true, context), count.total > 0

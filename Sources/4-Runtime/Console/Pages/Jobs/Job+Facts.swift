@@ -6,7 +6,7 @@ extension Job {
   /// Every other field is described by its form row.
   private static let handWrittenFacts: Set = [
     "handler", "module", "queue", "priority", "description", "enabled", "schedule", "zone",
-    "config", "edition",
+    "config",
     "payload_schema", "steps", "command", "input", "environment", "secrets", "labels",
     "indexed_labels", "pools", "timeouts.attempt", "concurrency.limit", "retry.retries",
     "retry.backoff", "retry.delay", "retry.max_delay", "retry.jitter_percent",

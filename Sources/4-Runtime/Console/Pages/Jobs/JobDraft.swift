@@ -57,8 +57,7 @@ struct JobDraft: Sendable {
   static func keptFields(of base: Job) -> Job {
     var kept = Job(
       name: base.name, retry: base.retry, concurrency: base.concurrency, rate: base.rate)
-    (kept.target, kept.edition) = (base.target, base.statedEdition)
-    kept.approval = base.approval
+    (kept.target, kept.approval) = (base.target, base.approval)
     return kept
   }
 

@@ -5,6 +5,9 @@ import Units
 /// The forms that create, copy and edit a job.
 enum JobEditor {
   static let defaultJitter: UInt32 = 20
+  /// The console sends this with new jobs and one-off commands. Without it, a cluster that is still
+  /// being upgraded from 0.6.0 would give them other defaults than the forms show.
+  static let newEdition = Edition.only
   private static let blank = Job(queue: "default")
 
   static func create(_ context: RequestContext) async throws -> Form {
@@ -16,10 +19,9 @@ enum JobEditor {
   }
 
   /// Returns the initial values of a new job.
-  static func newJob(_ context: RequestContext) async -> Job {
+  static func newJob(_ context: RequestContext) -> Job {
     let own = context.ownModules
     var start = blank
-    start.edition = await context.newestEdition.stored
     if let first = own.first {
       let covered = context.over(module: context.module, queue: nil, name: nil).may(.operator)
       start.module = covered && !context.module.isEmpty ? context.module : first
@@ -30,13 +32,14 @@ enum JobEditor {
   }
 
   private static func create(asFlow: Bool, _ context: RequestContext) async throws -> Form {
-    let start = await newJob(context)
+    var start = newJob(context)
+    start.edition = newEdition
     let fields = try await JobLayout.fields(start, isNew: true, asFlow: asFlow, context)
     var form = Form(asFlow ? "New flow" : "New job", fields, context, back: .jobs)
     form.addTabs(yaml: Link.jobs / "-" / (asFlow ? "new-flow" : "new") / "yaml")
     form.command = creation(form.values)
     try await JobDraft.preview(in: &form, from: start, context)
-    return form.submits("Create") { values in
+    return form.submits("Create") { [start] values in
       .done("Created.", at: try await JobDraft(values, from: start, context).save().link)
     }
   }
@@ -142,9 +145,7 @@ enum JobEditor {
       changed.append("payload_schema")
     }
     let together = changed.contains(where: StatedJob.waits.contains) ? StatedJob.waits : []
-    // A cluster that is being upgraded can update `concurrency` only as a whole.
-    return (changed.filter { !together.contains($0) } + together)
-      .map { $0 == "concurrency.limit" ? "concurrency" : $0 }
+    return changed.filter { !together.contains($0) } + together
   }
 
   static func command(_ start: CLICommand, _ values: FormValues) -> CLICommand {
@@ -157,14 +158,5 @@ extension Job {
     guard let retry else { return false }
     return retry.backoff != .unspecified || retry.delay != nil || retry.maxDelay != nil
       || retry.jitterPercent != 0
-  }
-}
-
-extension RequestContext {
-  /// The edition of new jobs and one-off commands, which a cluster lacks until its upgrade is complete.
-  var newestEdition: Edition {
-    get async {
-      ((try? await status())?.machineVersion ?? 0) >= Edition.machineVersion ? .newest : .none
-    }
   }
 }

@@ -47,7 +47,6 @@ enum JobLayout {
       }
       folded += take("command").map { $0.under(commandGroup) }
     }
-    folded = take("edition") + folded
     rest.insert(contentsOf: folded, at: rest.prefix(while: \.group.isEmpty).count)
     let offers = context.showsFields ? try await offers(context) : [:]
     return (first + rest).map { field in

@@ -58,12 +58,11 @@ enum JobPages {
     let hasTrigger = summary.scheduleCount > 0 || !summary.events.isEmpty || summary.atBoot
     let team = TeamName.owning(job.module)
     let hasTeam = team.isEmpty ? false : try await context.teamNames().contains(team)
-    let edition = job.edition.map { "Edition \($0)" as HTML } ?? "No edition"
     let about = HTML.line(
       .excerpt(job.description, bytes: 4_000), hasTrigger ? "Runs \(summary.triggers)" : nil,
       job.watched
         ? "\(Badge.html(state: "WATCHED")) Cron or another scheduler starts this job" : nil,
-      hasTeam ? "Team \(HTML.link(team, .teams / team))" : nil, edition)
+      hasTeam ? "Team \(HTML.link(team, .teams / team))" : nil)
     return Page(
       job.name,
       [

@@ -94,10 +94,9 @@ extension FormRow<Job> {
     case "retry.multiplier_permille": multiplier(info.path, \.retry.orEmpty.multiplierPermille)
     case "resources.cpu_permille":
       decimal(
-        info.path, \.resources.orEmpty.cpuPermille, info.flag, "CPU", in: 1...1_000_000,
+        info.path, \.resources.orEmpty.cpuPermille, "cpu", "CPU", in: 1...1_000_000,
         hint: "The maximum number of cores that an attempt can use, such as 0.5 or 2.")
     case "rate": rate(\.rate)
-    case "edition": edition(info)
     case "target": hosts(info)
     case "approval":
       rule(
@@ -113,18 +112,6 @@ extension FormRow<Job> {
           .debounce: "Postpone the start by the window (debounce)",
         ])
     default: nil
-    }
-  }
-
-  private static func edition(_ info: FieldInfo) -> JobRow {
-    let kind = Field.Kind.choice([(Edition.newest.text, Edition.newest.text), ("", "None")])
-    let hint =
-      "Selects the job's defaults. To change it and keep the behaviour, use 'clusterctl job upgrade'."
-    let field: @Sendable (Job) -> Field = {
-      Field("edition", info.label, kind, $0.edition.map { String($0) } ?? "", hint: hint)
-    }
-    return JobRow("edition", info.flag, field) { values, job throws(Failure) in
-      job.edition = try values.number("edition")
     }
   }
 

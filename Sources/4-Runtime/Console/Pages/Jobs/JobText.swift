@@ -80,6 +80,7 @@ struct JobText {
     guard plan.hasChanges || !plan.disabledAgainstFile.isEmpty else { return (plan, []) }
     var request = ApplyJobsRequest(jobs: [plan.statedJob], validateOnly: isDryRun)
     (request.withSchedules, request.schedules) = (true, plan.statedSchedules)
+    if original == nil { request.jobs[0].edition = JobEditor.newEdition }
     request.expectedVersions = [original?.job.version ?? 0]
     do {
       let answer: ApplyJobsResponse = try await context.node.write(

@@ -5,7 +5,7 @@ import Units
 enum JobsPage {
   private static let filterFields = [
     "name", "module", "queue", "handler", "command", "user", "owner", "enabled", "failing",
-    "last_state", "create_time", "labels", "host", "event", "team", "edition", "watched",
+    "last_state", "create_time", "labels", "host", "event", "team", "watched",
   ]
   private static let views = [
     ("", "All"), ("failing", "Failing"), ("overdue", "Overdue"), ("stuck", "Stuck"),
@@ -57,9 +57,7 @@ enum JobsPage {
 
   /// Returns a menu of the filters that users would not guess.
   private static func shortcuts(_ teams: [String]) -> HTML {
-    let edition = Edition.newest.text
     var filters = [("Watched jobs", "watched = true")]
-    filters += [("Jobs not on edition \(edition)", "edition != \(edition)")]
     filters += teams.prefix(30).map { ("Team \($0)", FilterText.term("team", $0)) }
     return .menu("Show", HTML(filters.map { .link($0, Link.jobs.with("filter", $1)) }))
   }

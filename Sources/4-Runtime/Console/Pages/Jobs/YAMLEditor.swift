@@ -9,7 +9,7 @@ enum YAMLEditor {
   private static let name = "yaml"
 
   static func create(_ context: RequestContext) async throws -> Form {
-    var start = await JobEditor.newJob(context)
+    var start = JobEditor.newJob(context)
     start.name = "my-job"
     if context.here.segments.contains("new-flow") {
       start.steps = [FlowStep(name: "first"), FlowStep(name: "second", needs: ["first"])]

@@ -16,7 +16,7 @@ enum OneOffForm {
   static func make(_ context: RequestContext) async throws -> Form {
     try context.overCluster.requireForForm(.operator)
     let (start, earlier) = try await startingValues(context)
-    let (rows, edition) = (JobRow.target, await context.newestEdition)
+    let rows = JobRow.target
     let main = [
       Field(
         "command", "Command", .lines(3), start.command, hint: "A shell command line or a script."
@@ -62,7 +62,7 @@ enum OneOffForm {
         directory: values.text("directory"), environment: try values.labels("environment"),
         timeout: try values.duration("timeout"), queue: values.text("queue"),
         priority: priority == 5 ? 0 : priority, labels: try values.labels("labels"),
-        edition: edition.rawValue, expectReboot: values.flag("expect_reboot"))
+        edition: JobEditor.newEdition, expectReboot: values.flag("expect_reboot"))
     }
     if main[0].hiddenText == nil, let shown = try? request(form.values) {
       form.command = command(shown, rows, form.values)
@@ -98,7 +98,6 @@ enum OneOffForm {
       .option("attempt-timeout", request.timeout?.exact ?? "").option("queue", request.queue)
       .option("priority", request.priority == 0 ? "" : String(request.priority))
       .options("label", request.labels.map { "\($0.key)=\($0.value)" })
-      .option("edition", request.edition == 0 ? "" : String(request.edition))
       .flag("expect-reboot", if: request.expectReboot).ending(with: request.command)
   }
 }

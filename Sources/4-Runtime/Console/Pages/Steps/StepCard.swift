@@ -14,7 +14,6 @@ struct StepCard: Hashable, Sendable {
     case inputs, spread
     case shareWorkspace = "share_workspace"
     case repeatOnChange = "repeat_on_change"
-    case retryScope = "retry_scope"
     case user, environment, secrets, launcher
     case launcherOptions = "launcher_options"
     case expectReboot = "expect_reboot"
@@ -70,7 +69,6 @@ struct StepCard: Hashable, Sendable {
       case .spread: step.spread?.description ?? ""
       case .shareWorkspace: step.shareWorkspace?.description ?? ""
       case .repeatOnChange: step.repeatOnChange?.description ?? ""
-      case .retryScope: step.retryScope == .unspecified ? "" : step.retryScope.word
       case .user: step.user
       case .environment: FormValues.text(of: Passwords.hiding(inVariables: stored.environment))
       case .secrets: step.secrets.map(\.text).joined(separator: "\n")
@@ -147,8 +145,6 @@ struct StepCard: Hashable, Sendable {
     (step.spread, step.repeatOnChange) = (Bool(self[.spread]), Bool(self[.repeatOnChange]))
     // The form hides the settings of a command while the step runs a job, and the other way round.
     step.shareWorkspace = runsJob ? Bool(self[.shareWorkspace]) : nil
-    step.retryScope =
-      (runsJob ? FlowStep.RetryScope(protoName: self[.retryScope]) : nil) ?? .unspecified
     try (runsJob ? .blank : self).readProcessSettings(into: &step, at: index)
     if isChanged(.payload) {
       let text = try restoring(.payload, Payload(step.payload).text ?? "", before, index).trimmed

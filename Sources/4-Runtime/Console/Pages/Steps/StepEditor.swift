@@ -8,7 +8,7 @@ struct StepEditor {
   private static let folds: [(title: String, parts: [Part])] = [
     (
       "Fan-out, hosts, limits and payload",
-      [.forEach, .parallel, .on, .spread, .timeout, .retries, .retryDelay, .retryScope, .payload]
+      [.forEach, .parallel, .on, .spread, .timeout, .retries, .retryDelay, .payload]
     ),
     ("Inputs, workspace and reruns", [.inputs, .repeatOnChange, .shareWorkspace]),
     (
@@ -145,8 +145,8 @@ struct StepEditor {
       field.placeholder = placeholder
       return field
     }
-    func choice(_ label: String, yes: String, no: String) -> Field {
-      make(label, .choice([("", "Default"), ("true", yes), ("false", no)]))
+    func choice(_ label: String, unset: String, yes: String, no: String) -> Field {
+      make(label, .choice([("", "Default (\(unset))"), ("true", yes), ("false", no)]))
     }
     switch part {
     case .name: return make("Step name")
@@ -177,25 +177,24 @@ struct StepEditor {
       return make(
         "Undoes", .text, "Step names, all or none",
         hint: """
-          Running the flow again repeats the steps that this one undoes. Enter none if it only reports. \
-          Required in edition 2027; without an edition, the default is all.
+          A cleanup step must say what it undoes, because running the flow again repeats those steps. \
+          Enter none if it only reports.
           """)
     case .inputs:
       return make(
         "Step inputs", .lines(2),
         hint: "One NAME=SOURCE per line, from outputs.STEP.NAME, params.NAME, payload.PATH or item."
       )
-    case .spread: return choice("Leave the run's host", yes: "Yes, use any matching host", no: "No")
-    case .shareWorkspace: return choice("Share the run's workspace", yes: "Yes", no: "No")
+    case .spread:
+      return choice(
+        "Leave the run's host", unset: "depends on its job", yes: "Yes, use any matching host",
+        no: "No")
+    case .shareWorkspace:
+      return choice("Share the run's workspace", unset: "depends on its job", yes: "Yes", no: "No")
     case .repeatOnChange:
-      return choice("If a rerun changes its inputs", yes: "Repeat this step", no: "Keep its result")
-    case .retryScope:
-      return make(
-        "Retries of a sub-flow apply to",
-        .choice([
-          ("", "Default"), (FlowStep.RetryScope.flow.word, "The whole sub-flow"),
-          (FlowStep.RetryScope.commands.word, "Each of its commands"),
-        ]))
+      return choice(
+        "If a rerun changes its inputs", unset: "repeat it", yes: "Repeat this step",
+        no: "Keep its result")
     case .retryDelay: return make("Step retry delay", .text, "The job's delay")
     case .user: return make("Step user", .text, "The job's user")
     case .environment: return make("Step variables", .lines(2), hint: "One KEY=VALUE per line.")

@@ -43,9 +43,7 @@ enum StepsSection {
       step.inputs.isEmpty ? nil : "inputs \(HTML.labels(step.inputs))",
       step.spread.map { $0 ? "on any matching host" : "on the run's host" },
       step.shareWorkspace.map { $0 ? "shares the workspace" : "does not share the workspace" },
-      step.repeatOnChange.map { $0 ? "repeats if its inputs change" : "kept if its inputs change" },
-      step.retryScope == .unspecified
-        ? nil : step.retryScope == .flow ? "retries the whole sub-flow" : "retries each command")
+      step.repeatOnChange.map { $0 ? "repeats if its inputs change" : "kept if its inputs change" })
     let process = HTML.line(
       step.user.isEmpty ? nil : "as \(HTML.code(step.user))", .labels(step.environment),
       HTML(step.secrets.map { "secret \(HTML.code($0.text))" }, separator: ", "),
