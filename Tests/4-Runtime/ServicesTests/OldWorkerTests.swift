@@ -25,7 +25,8 @@ import Units
 
   @Test(
     arguments: [
-      (clusterd("0.1.0"), "upgrade clusterd on db1"), (clusterd("0.5.0"), "upgrade clusterd on db1"),
+      (clusterd("0.1.0"), "upgrade clusterd on db1"),
+      (clusterd("0.5.0"), "upgrade clusterd on db1"),
       (library("0.3.0"), "upgrade the Carillon library"),
       (library("0.5.0"), "upgrade the Carillon library"),
       (clusterd("0.6.0"), nil), (clusterd(Release.version), nil), (library("0.6.0"), nil),

@@ -169,7 +169,8 @@ extension Node {
     // The node listens before it has opened its data directory. A founding node would misread the
     // response 0 as meaning that this node belongs to no cluster.
     guard dataDirectory != nil else {
-      call.finish(Status(.unavailable, "this node is still starting: try again"))
+      call.finish(
+        Status(Failure(.unavailable, .notReady, "this node is still starting: try again")))
       return true
     }
     let answer = Internal.JoinResponse(
