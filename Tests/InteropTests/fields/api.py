@@ -36,7 +36,7 @@ def encoded(text):
 def leaves(method):
     """Each field and enum value of a request, as (path, descriptor, what its options say).
 
-    The options say "refused", "output" or nothing. A value's path ends with `=NAME`."""
+    The options say "refused", "deleted", "output" or nothing. A value's path ends with `=NAME`."""
     is_write = method.GetOptions().Extensions[options_pb2.method_since] > 0
 
     def walk(message, prefix, outer):
@@ -45,6 +45,8 @@ def leaves(method):
             inner = field.message_type
             if options[options_pb2.output_only]:
                 yield path, field, "output"
+            elif is_write and options[options_pb2.until]:
+                yield path, field, "deleted"
             elif is_write and not options[options_pb2.since]:
                 yield path, field, "refused"
             elif field.enum_type:

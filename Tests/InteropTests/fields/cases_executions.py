@@ -42,7 +42,9 @@ method(
     lambda w: {"job": w.job},
     NEW
     | {
-        "wait": Tested("InteropTests/fields/test_fields.py:test_a_call_that_waits_warns_too"),
+        "wait": Tested(
+            "InteropTests/fields/test_fields.py:test_a_call_that_waits_returns_the_ended_execution"
+        ),
         "validate_only": Acts(True),
         "force": FORCE,
     },

@@ -1,7 +1,7 @@
 """Children, steps and targets."""
 
 from .api import encoded
-from .cases import Acts, Tested, Warns, method, pages
+from .cases import Acts, Guards, Tested, Warns, method, pages
 
 FLOWS = "StateMachineTests/FlowTests.swift:"
 TARGETS = "StateMachineTests/TargetTests.swift:"
@@ -12,7 +12,8 @@ ETL = (
     "InteropTests/handlers/test_nightly_etl.py:"
     "test_steps_share_files_and_conditions_skip_empty_days_and_backfills"
 )
-EDITION = Tested(
+EDITION = Tested("InteropTests/fields/test_fields.py:test_the_only_edition_changes_nothing")
+STOP_ON_ERROR = Tested(
     "InteropTests/handlers/test_defaults.py:"
     "test_a_script_stops_at_its_first_failed_line_however_it_is_defined"
 )
@@ -33,6 +34,11 @@ TARGET = {
     "wait_for_host": AWAY,
     "seen_within": AWAY,
 }
+# A job with these fields gets a warning, but a request to run it is rejected.
+RUN_TARGET = {
+    path: Guards(case.value, case.given) if isinstance(case, Warns) else case
+    for path, case in TARGET.items()
+}
 CHILD_POLICY = {
     "child_policy=FAIL_PARENT": Tested(FLOWS + "failureCancelsSiblingsBeforeTheParentEnds"),
     "child_policy=CONTINUE": Tested(FLOWS + "requeueKeepsWhatCompletedWithItsResults"),
@@ -41,21 +47,12 @@ CHILD_POLICY = {
 PLACE = "StateMachineTests/PlaceRuleTests.swift:"
 VALUE = "StateMachineTests/ValueRuleTests.swift:"
 REPEAT = "StateMachineTests/RepeatRuleTests.swift:"
-CLEANUP_SCOPE = Tested(REPEAT + "whatFollowsACleanupStepDependsOnWhatPrecededIt")
-FLOW_KEYS = {
-    "may_move": Tested(PLACE + "aRunMovesOnlyIfItAndItsSubFlowMay"),
-    "inherit_values": Tested(VALUE + "aStepGetsTheRunsValuesThenOutputsThenItsOwn"),
-    "strict_outputs": Tested(VALUE + "unorderedWritersMustAgree"),
-    "repeat_on_change": Tested(REPEAT + "aKeptStepIsRepeatedIfItsInputsDiffer"),
-    "cleanup_scope=RUN": CLEANUP_SCOPE,
-    "cleanup_scope=NEEDS": CLEANUP_SCOPE,
-}
+FLOW_KEYS = {"may_move": Tested(PLACE + "aRunMovesOnlyIfItAndItsSubFlowMay")}
 STEP_TESTS = {
     "spread": PLACE + "aPartLeavesTheRunsHostOnlyIfItSaysSo",
     "share_workspace": PLACE + "eachRunOfAFlowHasItsOwnWorkspace",
     "inputs": VALUE + "aStepGetsTheRunsValuesThenOutputsThenItsOwn",
     "repeat_on_change": REPEAT + "aStepCanDecideWhetherItRepeatsOnChange",
-    "retry_scope=FLOW retry_scope=COMMANDS": REPEAT + "retryScopeSelectsWhatIsRetried",
     "undoes_all": REPEAT + "aStepThatIsTreatedAsDoneRunsOnlyIfItWasUndone",
     "name job needs payload": FLOWS + "scheduledStepsOfAManifestGetPayloadAndCause",
     "command on timeout retries": PARTS + "a_step_has_its_own_command_limits_and_workers",

@@ -21,7 +21,7 @@ from .cases import (
     under,
     values,
 )
-from .cases_flows import CHILD_POLICY, EDITION, ETL, FLOW_KEYS, REBOOT, STEPS, TARGET
+from .cases_flows import CHILD_POLICY, EDITION, ETL, FLOW_KEYS, REBOOT, STEPS, STOP_ON_ERROR, TARGET
 from .cases_requests import JOB_REQUESTS
 from .limits import EVEN_RATE, JOB_LIMITS
 from .windows import MAKE_UP, calendar, windows
@@ -179,15 +179,11 @@ JOB = {
     **FLOW_KEYS,
     "workspace": Tested(ETL),
     "edition": EDITION,
-    "stop_on_error": EDITION,
+    "stop_on_error": STOP_ON_ERROR,
     "await_work": Tested("handlers/test_unawaited.py:test_the_job_can_turn_the_wait_off"),
-    "exact_integers": Tested("handlers/test_functions.py:test_edition_2027_has_exact_integers"),
     "expect_reboot": Tested(REBOOT),
     "watched": Tested("StateMachineTests/WatchedJobTests.swift:clusterStartsAWatchedJobByNoRoute"),
     "ssh_hosts": Tested(ADDED + "Omissions.swift:exclusionOfAJobOnOneHostFollowsTheKey"),
-    "interruption_uses_retry": Tested(
-        ADDED + "Machines.swift:onLostDecidesAboutAnInterruptedLauncher"
-    ),
     **dict.fromkeys(
         ["event", "filter", "coalesce", "reenter"],
         Tested(LISTENS + "listenerFollowsEveryChangeOfItsJob"),

@@ -155,12 +155,12 @@ def followed(w, _):
 
 
 def follow_ups():
-    """A follow-up has the cause of its report, and the answer has no place for warnings."""
+    """A follow-up has the cause of its report, and a target without effect does not cost the result."""
     cases = ENQUEUE | dict.fromkeys(["validate_only", "manual"], Guards(True))
     cases |= dict.fromkeys(["causation", "correlation"], Guards("0000000000001"))
     for path, case in cases.items():
         if isinstance(case, Sent):
-            case = Shown(case.value, case.given) if isinstance(case, Warns) else case
+            case = Shown(case.value, case.given) if path.startswith("target.") else case
             given = {"job": lambda w: w.job} | case.given
             cases[path] = dataclasses.replace(case, given=given, then=case.then or followed)
     return under("enqueues", cases)

@@ -3,7 +3,7 @@
 from .api import encoded
 from .attempts import EXECUTION_ATTEMPTS
 from .cases import FAR, LABELS, Acts, under
-from .cases_flows import CHILD_POLICY, FAMILY, TARGET
+from .cases_flows import CHILD_POLICY, FAMILY, RUN_TARGET
 from .cases_jobs import PLACEMENT
 from .cases_requests import DEDUPLICATION
 from .limits import EXECUTION_LIMITS
@@ -16,7 +16,7 @@ NEW = {
     "priority": Acts(1),
     "labels": LABELS,
     **under("placement", PLACEMENT),
-    **under("target", TARGET),
+    **under("target", RUN_TARGET),
 }
 ENQUEUE = NEW | {
     **EXECUTION_LIMITS,

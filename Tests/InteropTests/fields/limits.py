@@ -62,7 +62,7 @@ RATE = {
 EVEN_RATE = under("rate", {"burst": Guards(2, SLOW), "key_pointer": Guards("/vm", SLOW)})
 JOB_LIMITS = {
     **under("rate", RATE | {"key_pointer": Acts("/vm", SLOW, STARTS)}),
-    "concurrency.limit_per_key": Acts(1, {"concurrency.key_pointer": "/vm"}, STARTS),
+    "concurrency.limit_per_key": Acts(1, then=KEYED),
     "concurrency.key_pointer": Acts("/vm", {"concurrency.limit_per_key": 1}, STARTS),
     "pools.pool": Acts(pool, then=STARTS),
     "pools.units": Acts(2, {"pools.pool": pool}, STARTS),

@@ -29,7 +29,7 @@ from . import (  # noqa: F401, they add their cases
     cases_teams,
 )
 from .api import METHODS, Refused, leaves
-from .cases import CASES, SCENES, Repeats, Sent, Tested, Warns
+from .cases import CASES, Repeats, Sent, Tested, Warns
 from .node import node
 from .trial import Trials, warnings
 from .world import YEARLY, World, in_days
@@ -37,6 +37,16 @@ from .world import YEARLY, World, in_days
 TESTS = Path(__file__).parents[2]
 MANUAL = (TESTS.parent / "docs/reference/grpc.md").read_text()
 SELECTED = re.compile(os.environ.get("CARILLON_FIELDS", ""))
+# The deleted keys, each with a part of the advice in its error.
+DELETED = {
+    "inherit_values": "`inputs`",
+    "strict_outputs": "`inputs`",
+    "repeat_on_change": "on the steps",
+    "cleanup_scope": "`undoes: none`",
+    "interruption_uses_retry": "`onLost: fail`",
+    "exact_integers": "`Number",
+    "retry_scope": "`retries`",
+}
 
 
 def objections_to(cases):
@@ -84,17 +94,41 @@ class Fields(unittest.TestCase):
             objections = [one for found in pool.map(objections_to, shares) for one in found]
         self.assertEqual(len(objections), 0, "\n" + "\n".join(objections))
 
-    def test_fields_without_a_version_are_refused_as_deprecated(self):
-        trials = Trials(self.api)
-        for name, path, field, kind in self.selected():
-            if kind == "refused":
-                self.assertTrue(name in SCENES, name)
+    def test_values_without_a_version_and_deleted_keys_are_refused(self):
+        trials, deleted = Trials(self.api), set()
+        for name, path, field, kind in self.fields:
+            if kind in ("refused", "deleted"):
                 with self.subTest(f"{name}:{path}"):
                     code, message = trials.refusal(name, path, field)
-                    self.assertEqual(code, "UNIMPLEMENTED", message)
                     self.assertIn(field.name, message)
-                    if not path.endswith("=ANYONE"):
-                        self.assertIn("is deprecated. ", message)
+                    if kind == "refused":
+                        self.assertEqual(code, "UNIMPLEMENTED", message)
+                        continue
+                    self.assertEqual(code, "INVALID_ARGUMENT", message)
+                    self.assertRegex(message, f"{field.name} was removed. .*{DELETED[field.name]}")
+                    deleted.add(field.name)
+        self.assertEqual(deleted, set(DELETED))
+
+    def test_a_mask_cannot_name_a_deleted_key(self):
+        with self.assertRaisesRegex(Refused, "INVALID_ARGUMENT.*job.strict_outputs was removed"):
+            self.api("UpdateJob", job={"name": World(self.api).job}, update_mask="strictOutputs")
+
+    def test_a_reserved_field_number_is_refused(self):
+        # The queue "q" with field 12, which was `aging`.
+        with self.assertRaisesRegex(Refused, "does not recognize queue: field 12"):
+            self.api.send("UpdateQueue", b"\x0a\x07\x0a\x01q\x62\x02\x08\x01")
+
+    def test_the_only_edition_changes_nothing(self):
+        w = World(self.api)
+        stored = self.api("GetJob", job=w.job)
+        for edition in 0, 2027:
+            answer = self.api("UpdateJob", job=w.definition(edition=edition))
+            self.assertEqual((answer["version"], answer.get("edition")), (stored["version"], None))
+            self.api("RunCommand", command="true", edition=edition, validate_only=True)
+        with self.assertRaisesRegex(Refused, "INVALID_ARGUMENT.*edition"):
+            self.api("UpdateJob", job=w.definition(edition=2026))
+        with self.assertRaisesRegex(Refused, "INVALID_ARGUMENT.*edition"):
+            self.api("RunCommand", command="true", edition=2026, validate_only=True)
 
     def test_named_tests_exist(self):
         named = {one.test for all in CASES.values() for one in all.values() if type(one) is Tested}
@@ -157,7 +191,7 @@ class Fields(unittest.TestCase):
         send({"sequence": 1, "complete": report | {"events": [{"name": f"{w.name}.made"}]}})
         self.assertEqual(next(answers)["results"]["results"][0]["created"], [w.events()[0]["id"]])
 
-    def test_a_call_that_waits_warns_too(self):
+    def test_a_call_that_waits_returns_the_ended_execution(self):
         w = World(self.api)
         assert w.job and w.session
 
@@ -165,33 +199,106 @@ class Fields(unittest.TestCase):
             w.end(eventually("an execution", w.executions)[0]["id"], completes=True)
 
         threading.Thread(target=complete).start()
-        answer = self.api("ExecuteJob", job=w.job, wait=True, target={"mode": "ONE", "wave": 2})
+        answer = self.api("ExecuteJob", job=w.job, wait=True)
         self.assertEqual(answer["state"], "COMPLETED")
-        self.assertIn("has no effect", answer["warnings"][0])
 
     def test_a_batch_warns_once_of_each_field_and_keeps_equal_keys(self):
         w = World(self.api)
         item = {"job": w.job, "dedup_key": "k", "deduplication": {"conflict": "REFUSE"}}
-        answers = self.api(
-            "EnqueueBatch", requests=[item | {"target": {"mode": "ONE", "wave": 2}}] * 3
-        )
+        answers = self.api("EnqueueBatch", requests=[item | {"start_by_time": in_days(-1)}] * 3)
         first, second, third = answers["responses"]
-        self.assertRegex(first["warnings"][0], "^target.wave .*this item and 2 more")
+        self.assertRegex(first["warnings"][0], "^start_by_time .*this item and 2 more")
         self.assertRegex(
             second["warnings"][0], "^deduplication.conflict REFUSE .*this item and 1 more"
         )
         self.assertEqual((third["disposition"], third.get("warnings")), ("KEPT", None))
 
-    def test_fields_that_lack_their_companion_warn(self):
+    def test_fields_that_lack_their_companion_are_rejected(self):
         w = World(self.api)
-        renamed = {"id": self.api("GetSchedule", schedule=w.schedule)["id"], "name": "other"}
+        schedule = {"id": self.api("GetSchedule", schedule=w.schedule)["id"]}
+        renamed = {"schedule": schedule | {"name": "other"}, "update_mask": "name"}
+        moved = {"schedule": schedule | {"job": w.other_job}, "update_mask": "job"}
         retyped = {"selection": {"ids": [w.failed]}, "content_type": "a/b"}
+        keyless = {"job": w.job, "deduplication": {"conflict": "KEEP"}}
+        before = w.executions()
         for name, request, field in [
-            ("Enqueue", {"job": w.job, "deduplication": {"conflict": "KEEP"}}, "conflict"),
+            ("Enqueue", keyless, "deduplication.conflict"),
+            (
+                "EnqueueBatch",
+                {"requests": [{"job": w.job}, keyless]},
+                "requests[1].deduplication.conflict",
+            ),
             ("ExecuteJob", {"job": w.job, "wait": True, "validate_only": True}, "wait"),
-            ("UpdateJob", {"job": {"name": w.job}, "update_mask": "name"}, "name"),
-            ("UpdateSchedule", {"schedule": renamed, "update_mask": "name"}, "name"),
+            ("UpdateSchedule", renamed, "schedule.name"),
+            ("UpdateSchedule", moved, "schedule.job"),
             ("RequeueExecutions", retyped, "content_type"),
+        ]:
+            with self.subTest(name, field=field):
+                self.assert_has_no_effect(field, name, **request)
+        self.assertEqual(len(w.executions()), len(before))
+        job = {"name": w.job, "deduplication": {"conflict": "REPLACE"}}
+        self.api("UpdateJob", job=job, update_mask="deduplication")
+        self.assertEqual(warnings(self.api("Enqueue", **keyless)), [])
+
+    def assert_has_no_effect(self, field, method, /, **request):
+        with self.assertRaises(Refused) as caught:
+            self.api(method, **request)
+        code, message = caught.exception.args
+        self.assertEqual(
+            (code, message.split(":")[0]), ("INVALID_ARGUMENT", f"{field} has no effect")
+        )
+
+    def test_a_job_cannot_get_a_field_without_effect(self):
+        for field, mask, fields in [
+            (
+                "concurrency.key_pointer",
+                "concurrency.keyPointer",
+                {"concurrency": {"key_pointer": "/a"}},
+            ),
+            ("retry.max_delay", "retry.maxDelay", {"retry": {"delay": "61s", "max_delay": "60s"}}),
+            ("approval", None, {"approval": {}}),
+        ]:
+            with self.subTest(field):
+                w = World(self.api)
+                job = w.definition(**fields)
+                self.assert_has_no_effect(f"job.{field}", "CreateJob", job=job)
+                self.assert_has_no_effect(f"jobs[0].{field}", "ApplyJobs", jobs=[job])
+                assert w.job
+                self.assert_has_no_effect(f"job.{field}", "UpdateJob", job=job)
+                if mask:
+                    self.assert_has_no_effect(
+                        f"job.{field}", "UpdateJob", job=job, update_mask=mask
+                    )
+                self.assertEqual(warnings(self.api("UpdateJob", job=job, update_mask="labels")), [])
+
+    def test_a_masked_update_is_judged_with_the_stored_fields(self):
+        w = World(self.api)
+        self.api("CreateJob", job=w.definition(concurrency={"limit_per_key": 1}))
+        job = {"name": w.name, "concurrency": {"key_pointer": "/a"}}
+        answer = self.api("UpdateJob", job=job, update_mask="concurrency.keyPointer")
+        self.assertEqual((answer["concurrency"]["key_pointer"], warnings(answer)), ("/a", []))
+
+    def test_a_stored_job_keeps_a_field_without_effect_until_it_changes(self):
+        name = World(self.api).job
+        slower = {"name": name, "retry": {"delay": "40000s"}}
+        found = warnings(self.api("UpdateJob", job=slower, update_mask="retry.delay"))
+        job = self.api("GetJob", job=name) | {"description": "new"}
+        found += warnings(self.api("UpdateJob", job=job))
+        found += warnings(self.api("ApplyJobs", jobs=[job]))
+        found += warnings(self.api("UpdateJob", job=job, update_mask="description"))
+        self.assertEqual([one.split()[0] for one in found], ["retry.max_delay"] * 3)
+        job["retry"]["max_delay"] = "37000s"
+        self.assert_has_no_effect("job.retry.max_delay", "UpdateJob", job=job)
+
+    def test_a_retry_delay_may_equal_its_maximum_or_exceed_the_default(self):
+        for delay, maximum in ("60s", "60s"), ("600s", "300s"):
+            job = World(self.api).definition(retry={"delay": delay, "max_delay": maximum})
+            self.assertEqual(warnings(self.api("CreateJob", job=job)), [])
+
+    def test_an_update_of_only_the_name_and_a_resumed_session_warn(self):
+        w = World(self.api)
+        for name, request, field in [
+            ("UpdateJob", {"job": {"name": w.job}, "update_mask": "name"}, "name"),
             ("OpenSession", {"hello": {"session": w.session, "capacity": 1}}, "capacity"),
         ]:
             with self.subTest(name):
@@ -255,10 +362,17 @@ class Fields(unittest.TestCase):
                     found = warnings(self.api(name, **request, validate_only=True))
                     self.assertEqual([words in one for one in found], [True] if words else [])
 
-    def test_an_unknown_zone_without_a_schedule_warns(self):
-        for zone, count in [("Europe/Oslo", 0), ("Mars/X", 1)]:
-            found = warnings(self.api("CreateJob", job=World(self.api).definition(zone=zone)))
-            self.assertEqual([zone in one for one in found], [True] * count)
+    def test_an_unknown_zone_is_rejected_without_a_schedule_too(self):
+        w = World(self.api)
+        self.assertEqual(warnings(self.api("CreateJob", job=w.definition(zone="Europe/Oslo"))), [])
+        job = w.definition(zone="Mars/X")
+        for name, request in [
+            ("CreateJob", {"job": job | {"name": w.name + "b"}}),
+            ("UpdateJob", {"job": job}),
+            ("ApplyJobs", {"jobs": [job]}),
+        ]:
+            with self.subTest(name), self.assertRaisesRegex(Refused, "INVALID_ARGUMENT.*Mars/X"):
+                self.api(name, **request)
 
     def test_a_job_that_passes_to_another_owner_warns(self):
         jobs = [World(self.api).definition()]
@@ -335,12 +449,6 @@ class Fields(unittest.TestCase):
             item = {"job": World(self.api).job, "start_by_time": in_days(days)}
             for answer in [self.api("Enqueue", **item), self.api("EnqueueBatch", requests=[item])]:
                 self.assertEqual([one.split()[0] for one in warnings(answer)], expected)
-
-    def test_a_retry_delay_above_its_maximum_warns(self):
-        for delay, expected in [("61s", ["retry.max_delay"]), ("60s", [])]:
-            job = World(self.api).definition(retry={"delay": delay, "max_delay": "60s"})
-            found = warnings(self.api("CreateJob", job=job))
-            self.assertEqual([one.split()[0] for one in found], expected)
 
     def test_the_range_of_a_setting_has_units(self):
         for setting, words in [

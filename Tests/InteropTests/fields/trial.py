@@ -133,7 +133,7 @@ class Trials:
         return self.controls[key]
 
     def refusal(self, name, path, field):
-        """The code and the message for a field that no version acts on."""
+        """The code and the message for a field that the current version does not act on."""
         scene, world, request = self.prepare(name, path, {})
         path, _, choice = path.partition("=")
         put(request, METHODS[name].input_type, path, choice or sample(field))

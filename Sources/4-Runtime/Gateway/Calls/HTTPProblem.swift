@@ -77,7 +77,7 @@ package struct HTTPProblem: Error {
     case .alreadyExists, .aborted: .conflict
     case .resourceExhausted: .tooManyRequests
     case .cancelled: HTTPResponse.Status(code: 499, reasonPhrase: "Client Closed Request")
-    // A deprecated or unknown field is the caller's mistake, and proxies count 5xx as outages.
+    // An unknown field is the caller's mistake, and proxies count 5xx as outages.
     case .unimplemented
     where !failure.violations.isEmpty
       && !failure.metadata.contains(where: { $0.key == "required_machine_version" }):
