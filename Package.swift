@@ -281,8 +281,8 @@ add(
     module(
       "ControlMain",
       [
-        "Control", "Files", "Functions", "JSONSchema", "JobImport", "Messages", "Recovery",
-        "Sandbox", "StateMachine", "Units", "Worker", arguments,
+        "APISchema", "Control", "Files", "Functions", "JSONSchema", "JobImport", "Messages",
+        "Recovery", "Sandbox", "StateMachine", "Units", "Worker", arguments,
       ]),
     program(
       "clusterd",

@@ -56,22 +56,7 @@ public struct BackupRestore: Sendable {
     try member.check()
     // Verify all checksums before touching the directory. The files' checksums are verified again
     // as the files are written.
-    let report = try Backups.inspect(backup) { done, all in progress(done, 2 * all) }
-    guard report.damages.isEmpty else {
-      throw RecoveryFailure(
-        .data, "the backup \(backup) is damaged", details: report.damages.map(\.text),
-        advice: "use a different backup; nothing was changed")
-    }
-    guard report.machineVersion <= BackupRestore.machineVersion else {
-      throw RecoveryFailure(
-        .data,
-        """
-        the backup \(backup) was written by release \(report.software) with machine version \
-        \(report.machineVersion), but this program (release \(Release.version)) only supports \
-        machine versions up to \(BackupRestore.machineVersion)
-        """,
-        advice: "use release \(report.software) or newer; nothing was changed")
-    }
+    let report = try Backups.verify(backup) { done, all in progress(done, 2 * all) }
     let last = LogPosition(term: report.term, index: report.index)
     // Reject an impossible index before anything is created.
     _ = try Continuation(
@@ -97,29 +82,13 @@ public struct BackupRestore: Sendable {
     _ staged: StagedDirectory, _ report: BackupReport, _ member: MemberAddress, _ clock: Instant,
     _ progress: RecoveryProgress
   ) throws(RecoveryFailure) -> Continuation {
-    let manifest = try onDisk { () throws(StorageError) in
-      let file = try BackupFile(path: backup)
-      try BackupRestore.extract(file, to: staged.stateDirectory) { done in
-        progress(report.size + done, 2 * report.size)
-      }
-      return file.header.manifest
+    let manifest = try Backups.unpack(backup, into: staged.stateDirectory) { done in
+      progress(report.size + done, 2 * report.size)
     }
     let store = try onDisk { () throws(StorageError) in
       try StateStore(directory: staged.stateDirectory)
     }
-    let machine = try StoredState.load(store)
-    guard machine.index == report.index, machine.term == report.term,
-      machine.digest == report.digest
-    else {
-      throw RecoveryFailure(
-        .data,
-        """
-        the state in the backup \(backup) does not match its header: the state is at \
-        \(machine.index)/\(machine.term) with digest \(machine.digest), but the header records \
-        \(report.index)/\(report.term) with digest \(report.digest)
-        """,
-        advice: "use a different backup; nothing was changed")
-    }
+    let machine = try Backups.state(in: store, of: report)
     let members = Configuration(decoding: manifest.configuration)?.members ?? []
     let continuation = try Continuation(
       after: manifest.position, term: manifest.position.term,
@@ -131,27 +100,6 @@ public struct BackupRestore: Sendable {
         cause: .restore, from: report.cluster, last: manifest.position, done: clock, note: note,
         member: member, holds: holds), log: staged.logDirectory, logSize)
     return continuation
-  }
-
-  private static func extract(
-    _ file: BackupFile, to directory: String, progress: (UInt64) -> Void
-  ) throws(StorageError) {
-    var writer = try SnapshotWriter(directory: directory, manifest: file.header.manifest)
-    var starts: [UInt64] = []
-    var start: UInt64 = 0
-    for entry in file.header.manifest.files {
-      starts.append(start)
-      start += entry.size
-    }
-    while let next = writer.next {
-      let left = file.header.manifest.files[next.file].size - next.offset
-      let bytes = try file.bytes(at: starts[next.file] + next.offset)
-      guard !bytes.isEmpty else { break }
-      let piece = UInt64(bytes.count) > left ? Bytes(bytes.prefix(Int(left))) : bytes
-      try writer.write(file: next.file, offset: next.offset, piece)
-      progress(starts[next.file] + next.offset + UInt64(piece.count))
-    }
-    try writer.finish()
   }
 }
 

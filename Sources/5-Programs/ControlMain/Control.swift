@@ -37,7 +37,9 @@ struct Clusterctl: AsyncParsableCommand {
     version: Control.version,
     groupedSubcommands: CommandList.groups(
       importing: ImportCommand.self, module: ModuleCommand.self, settings: SettingsCommand.self,
-      recovery: [SnapshotCommand.self, ReleaseCommand.self, RecoverClusterCommand.self],
+      recovery: [
+        UpgradeCommand.self, SnapshotCommand.self, ReleaseCommand.self, RecoverClusterCommand.self,
+      ],
       about: [VersionCommand.self, CompletionCommand.self, ReferenceCommand.self]))
 }
 

@@ -1,0 +1,114 @@
+internal import Control
+internal import Messages
+internal import StateMachine
+internal import Units
+
+/// One consequence of the upgrade that does not belong to a single job's definition.
+struct ClusterFinding: Hashable {
+  /// A name for programs, which does not change with the wording.
+  var code: String
+  var needsAction: Bool
+  var text: String
+  /// The nodes, workers, modules or jobs that the finding is about.
+  var subjects: [String] = []
+
+  /// To report something else about the cluster, add a function to this list.
+  static func all(of input: UpgradeInput) -> [ClusterFinding] {
+    let rules: [(UpgradeInput) -> ClusterFinding?] = [
+      oldNodes, oldWorkers, unreadModules, django, idempotencyKeys, deadLetters,
+      fieldsWithoutEffect,
+    ]
+    return rules.compactMap { $0(input) }
+  }
+}
+
+extension ClusterFinding {
+  private static let refusedReleases = ["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"]
+
+  private static func oldNodes(_ input: UpgradeInput) -> ClusterFinding? {
+    let old = input.members.filter { refusedReleases.contains($0.version) }
+    // A node that is down reports no release, but an old one holds the machine version back.
+    guard !old.isEmpty || input.machineVersion < StateMachine.newestVersion - 1 else { return nil }
+    return ClusterFinding(
+      code: "OLD_NODES", needsAction: true,
+      text: """
+        The new release refuses nodes of releases before 0.6.0. Upgrade all nodes to 0.6.0 first, or \
+        stop all nodes and start them all with the new release.
+        """, subjects: old.map { "\($0.name) (\($0.version))" })
+  }
+
+  private static func oldWorkers(_ input: UpgradeInput) -> ClusterFinding? {
+    let old = input.workers.filter {
+      refusedReleases.contains($0.softwareVersion) && !$0.creator.hasPrefix("node:")
+    }
+    guard !old.isEmpty else { return nil }
+    return ClusterFinding(
+      code: "OLD_WORKERS", needsAction: true,
+      text: """
+        The new release refuses workers whose clusterd or library is older than 0.6.0. Upgrade these \
+        before the nodes, unless they are workers that you have written without a library.
+        """, subjects: old.map { "\($0.name) (\($0.softwareVersion))" }.sorted())
+  }
+
+  private static func unreadModules(_ input: UpgradeInput) -> ClusterFinding? {
+    let unread = input.modules.filter { module in
+      module.state == .disabled && module.declaredJobs.contains { input.jobs[$0] == nil }
+    }
+    guard !unread.isEmpty, input.storedMigration == nil else { return nil }
+    return ClusterFinding(
+      code: "UNREAD_MODULES", needsAction: true,
+      text: """
+        A running cluster does not show the jobs of a disabled module. To check those jobs too, save a \
+        backup and use --backup.
+        """, subjects: unread.map(\.name).sorted())
+  }
+
+  private static func django(_ input: UpgradeInput) -> ClusterFinding? {
+    let tasks = input.jobs.values.filter {
+      JobSource(of: $0, isDeclared: false) == .django && $0.edition != Edition.only
+    }
+    guard !tasks.isEmpty else { return nil }
+    return ClusterFinding(
+      code: "DJANGO_OPTIONS", needsAction: true,
+      text: """
+        Django's async tasks will share one event loop: to keep a loop for each attempt, add \
+        "SHARE_LOOP": False to the backend's OPTIONS. A group of options in @job, such as retry, will \
+        be merged with the one in JOBS instead of replacing it.
+        """, subjects: tasks.map(\.name).sorted())
+  }
+
+  private static func idempotencyKeys(_ input: UpgradeInput) -> ClusterFinding? {
+    guard input.settings.idempotencyKeys == MachineSettings().idempotencyKeys else { return nil }
+    return ClusterFinding(
+      code: "IDEMPOTENCY_KEYS", needsAction: false,
+      text: """
+        The upgrade raises the setting idempotency_keys from its earlier default of 8,000,000 to \
+        64,000,000. Any other value is kept.
+        """)
+  }
+
+  private static func deadLetters(_ input: UpgradeInput) -> ClusterFinding? {
+    // A state from before the setting existed shows 0.
+    guard [0, 1_000_000].contains(input.settings.scheduledDeadLetters) else { return nil }
+    return ClusterFinding(
+      code: "SCHEDULED_DEAD_LETTERS", needsAction: false,
+      text: """
+        The setting scheduled_dead_letters has its earlier default of 1,000,000, whereas a new cluster \
+        has 10. The upgrade keeps it, because a lower value deletes dead letters. To lower it, run \
+        'clusterctl settings reset scheduled_dead_letters'.
+        """)
+  }
+
+  private static func fieldsWithoutEffect(_ input: UpgradeInput) -> ClusterFinding? {
+    let fields = input.jobs.values.flatMap { job in
+      job.fieldsWithoutEffect.map { "\(job.name) (\($0.path))" }
+    }
+    guard !fields.isEmpty else { return nil }
+    return ClusterFinding(
+      code: "FIELDS_WITHOUT_EFFECT", needsAction: false,
+      text: """
+        Some jobs have a field that has no effect. They keep it, but the new release rejects the field \
+        if you change its value or create the job again, so remove it from their definitions.
+        """, subjects: fields.sorted())
+  }
+}

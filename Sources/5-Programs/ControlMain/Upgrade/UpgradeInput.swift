@@ -1,0 +1,64 @@
+internal import Control
+internal import Messages
+internal import StateMachine
+
+/// What `upgrade check` knows about a cluster.
+struct UpgradeInput {
+  /// The cluster or the backup, in words.
+  var origin = ""
+  var machineVersion: UInt32
+  /// The jobs by name, without the deleted ones.
+  var jobs: [String: Job] = [:]
+  /// The schedules by the name of their job.
+  var schedules: [String: [Schedule]] = [:]
+  var modules: [Module] = []
+  /// The nodes whose release is known.
+  var members: [ClusterMember] = []
+  var workers: [Messages.Worker] = []
+  var settings = Settings()
+  var hasSSHHosts = false
+  /// The migration as a loaded state prepares it, which also knows the jobs that the API hides.
+  var storedMigration: JobMigration?
+
+  var isUpgraded: Bool { machineVersion >= StateMachine.newestVersion }
+
+  /// Each job with what the raise of the machine version makes of it, sorted by name.
+  var migratedJobs: [MigratedJob] {
+    let listeners = Dictionary(modules.flatMap(\.listeners).map { ($0.job, $0) }) { $1 }
+    let declared = Set(modules.flatMap(\.declaredJobs))
+    let sorted = jobs.values.sorted { $0.name < $1.name }
+    let migration =
+      storedMigration
+      ?? JobMigration(
+        of: sorted, scheduled: Set(schedules.keys).union(listeners.keys), hasSSHHosts: hasSSHHosts)
+    let byID = Dictionary(sorted.map { ($0.id, $0) }) { $1 }
+    return sorted.map { job in
+      let outcome = migration.outcome(of: job)
+      return MigratedJob(
+        old: job, new: outcome.job, marks: outcome.marks,
+        source: JobSource(of: job, isDeclared: declared.contains(job.name)),
+        schedules: schedules[job.name] ?? [], listener: listeners[job.name],
+        stepJobs: job.steps.map { $0.runsJob ? jobs[$0.jobName] ?? byID[$0.jobName] : nil })
+    }
+  }
+}
+
+/// A job before and after the upgrade, with everything that its findings depend on.
+struct MigratedJob {
+  var old: Job
+  var new: Job
+  var marks: MigrationMarks
+  var source: JobSource
+  var schedules: [Schedule]
+  /// The job's entry among the listeners of its module's manifest.
+  var listener: Module.Listener?
+  /// The job that each step runs, or nil for a command.
+  var stepJobs: [Job?]
+
+  var hadEarlierDefaults: Bool { old.edition != Edition.only }
+}
+
+extension Module {
+  /// The names of the jobs that the manifest defines.
+  var declaredJobs: [String] { handlers.map(\.job) + listeners.map(\.job) }
+}
