@@ -47,6 +47,7 @@ public enum ImportManifest {
     return object([
       "name": text(job.name), "description": text(job.description), "enabled": .bool(false),
       "command": text(job.command), "shell": text(job.shell), "input": text(job.input),
+      "stopOnError": job.stopOnError.map(JSON.bool),
       "user": text(job.user), "directory": text(job.directory), "environment": map(job.environment),
       "schedule": text(one.schedules.isEmpty ? job.schedule : nil), "timezone": text(job.zone),
       "schedules": list(one.schedules.compactMap(schedule)), "atBoot": flag(job.atBoot),

@@ -5,10 +5,6 @@ import Units
 /// the last import is updated. All other values are kept, because an operator may have edited them.
 public struct JobMerge: Sendable {
   public struct Options: Sendable {
-    /// False below machine version 10, which has no records and none of the newer defaults.
-    public var hasRecords = true
-    /// False below machine version 12.
-    public var hasOrderGroups = true
     /// Whether to replace operators' edits with the imported values.
     public var overwrites = false
     /// Whether to apply the current defaults to jobs that earlier releases imported.
@@ -72,15 +68,11 @@ public struct JobMerge: Sendable {
     let wasEarlier =
       base.map { $0[.earlierDefaults] != nil } ?? (one.match?.keepBackground == false)
     let isEarlier = wasEarlier && !options.updatesDefaults
-    if isEarlier || !options.hasRecords {
-      one.useEarlierDefaults(
-        keepingOutput: options.hasRecords && result.options.mailsOutput == true)
-    }
-    if !options.hasRecords { one.job.successExitCodes = [] }
+    if isEarlier { one.useEarlierDefaults(keepingOutput: result.options.mailsOutput == true) }
     // A job that was imported without an order group keeps its meaning.
     let wantsOrder =
       one.match == nil || base?.entries["order_group"] != nil || options.updatesDefaults
-    if !wantsOrder || !options.hasOrderGroups || !options.hasRecords { one.job.orderGroup = "" }
+    if !wantsOrder { one.job.orderGroup = "" }
     job = one.match ?? one.job
     hasEarlierDefaults =
       isEarlier
@@ -118,7 +110,7 @@ public struct JobMerge: Sendable {
     let hasForgottenRun =
       job.importRecord.isEmpty && job.isNewlyImported
       && job.counts.contains { $0.name == "WAITING" && $0.count > 0 }
-    guard options.hasRecords, !hasForgottenRun else { return }
+    guard !hasForgottenRun else { return }
     let text = (scheduleChanges.isEmpty ? record : interim).text
     if text != job.importRecord { mask.insert("import_record") }
     job.importRecord = text

@@ -107,18 +107,18 @@ struct MergeTests {
     }
   }
 
-  @Test func anOlderClusterGetsNoNewerFields() {
-    var cluster = ImportTarget()
-    cluster.options.hasRecords = false
-    let text = "MAILTO=root,a@b.org\n" + Self.backup
-    let job = cluster.load(text)[0].job
-    #expect(job.importRecord.isEmpty && job.waitForBackground && !job.keepBackground)
-    #expect(job.notify == NotifyPolicy(to: ["a@b.org"]))
-    #expect(cluster.load(text)[0].mask.isEmpty)
-    cluster.options = JobMerge.Options()
-    cluster.options.updatesDefaults = true
-    cluster.load(text)
-    #expect(cluster.jobs.map(\.notify) == [NotifyPolicy(to: ["root", "a@b.org"], on: [.output])])
+  @Test func aServiceScriptIsNotStoppedAtItsFirstFailedCommand() throws {
+    var result = try Import(service: "ExecStart=/bin/false\nExecStopPost=/bin/true")
+    #expect(result.all.map(\.stopOnError) == [false])
+    let manifest = ImportManifest.manifests(of: result.jobs)[0]
+    #expect(manifest.value(at: "/capabilities/jobs/handlers/0/stopOnError") == .bool(false))
+
+    // A service of one command needs no script until it gains a second one.
+    let plain = try Import()
+    #expect(plain.all.map(\.stopOnError) == [nil])
+    result.assignNames(among: [JobMerge(plain.jobs[0], of: plain).job])
+    let merge = JobMerge(result.jobs[0], of: result)
+    #expect(merge.job.stopOnError == false && merge.mask.contains("stop_on_error"))
   }
 
   @Test func anInterruptedImportFinishesItsSchedules() throws {
@@ -189,9 +189,11 @@ struct MergeTests {
   @Test func onlyNewJobsGetAnOrderGroupUnlessDefaultsAreUpdated() {
     var cluster = ImportTarget()
     func groups(_ text: String) -> [String] { cluster.load(text).map(\.job.orderGroup) }
-    cluster.options.hasOrderGroups = false
-    #expect(groups("@daily a") == [""])
-    cluster.options.hasOrderGroups = true
+    cluster.load("@daily a")
+    // An import before release 0.6.0 recorded no order group.
+    cluster.jobs[0].orderGroup = ""
+    cluster.jobs[0].importRecord = cluster.jobs[0].importRecord.split(separator: " ")
+      .filter { !$0.hasPrefix("order_group=") }.joined(separator: " ")
     for _ in 0..<2 { #expect(groups("@daily a\n@daily b") == ["", "db1-user-ada"]) }
     cluster.options.updatesDefaults = true
     #expect(groups("@daily a\n@daily b") == ["db1-user-ada", "db1-user-ada"])

@@ -107,6 +107,8 @@ struct ServiceScript {
       job.timeouts?.killGrace = .seconds(stopLimit)
       job.successExitCodes = accepted.codes
     }
+    // The script checks its own commands, and must go on after a failure to run the cleanup.
+    if job.hasShellLines { job.stopOnError = false }
   }
 
   /// Whether the job sees the host's files as the service manager did.

@@ -74,23 +74,6 @@ enum ImportAdvice {
     return warnings
   }
 
-  /// Returns the warnings for a cluster below machine version 10.
-  static func olderCluster(_ result: Import) -> [String] {
-    [
-      """
-      the cluster has not been upgraded to release 0.4.0, so runs wait for their background \
-      processes, output is not emailed, only full email addresses are notified, and the next \
-      import may overwrite manual edits. After the upgrade, import again with --update-defaults
-      """
-    ]
-      + result.jobs.filter { !$0.job.successExitCodes.isEmpty }.map {
-        """
-        \($0.place): only exit code 0 counts as success until you import it again after the \
-        upgrade
-        """
-      }
-  }
-
   static func earlierDefaults(_ merges: [JobMerge]) -> String? {
     let names = merges.filter(\.hasEarlierDefaults).map(\.job.name)
     guard let first = names.first else { return nil }

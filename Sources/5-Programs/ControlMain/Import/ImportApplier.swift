@@ -7,8 +7,6 @@ internal import Units
 /// import again completes it.
 struct ImportApplier {
   let cluster: Cluster
-  /// Whether the cluster can refuse to overwrite a job that was created since the import was planned.
-  var checksVersions = false
 
   /// The limits of one request. Its response contains each job twice, and must also fit in a
   /// message.
@@ -135,7 +133,8 @@ struct ImportApplier {
         bytes += job.encoded().count
       }
       do {
-        let versions = checksVersions ? batch.map { _ in UInt64(0) } : []
+        // Version 0 keeps the import from overwriting a job that was created since it was planned.
+        let versions = batch.map { _ in UInt64(0) }
         let answer: ApplyJobsResponse = try await cluster.write(
           Methods.JobService.applyJobs, ApplyJobsRequest(jobs: batch, expectedVersions: versions))
         written += answer.items.compactMap(\.after)

@@ -23,8 +23,6 @@ struct ImportReport {
   var trial: String?
   /// The wrapped crontab, with --watch.
   var crontab: Bytes?
-  /// Whether the cluster also sends the operators a failure that would go only to accounts' names.
-  var accountsReachOperators = false
 
   var jobs: [Job] { result.jobs.map { stored[$0.job.name] ?? $0.job } }
 
@@ -137,7 +135,7 @@ struct ImportReport {
     let local = jobs.compactMap(\.notify?.to).first {
       !$0.isEmpty && $0.allSatisfy(accounts.contains)
     }
-    if accountsReachOperators, let name = local?.first {
+    if let name = local?.first {
       lines.append(
         "A failure that would go only to an account's name, such as \(name), also goes to the operators."
       )

@@ -2,7 +2,6 @@ internal import Control
 internal import JobImport
 internal import Messages
 internal import Sandbox
-internal import StateMachine
 internal import Units
 
 /// Sends imported jobs to their destination: a cluster, a module, or only the terminal.
@@ -33,11 +32,10 @@ struct ImportRun {
         status: .data)
     }
     var context = ""
-    if flags.out == nil, let (cluster, version) = try await connect(&report) {
+    if flags.out == nil, let cluster = try await connect(&report) {
       context = cluster.contextFile
       do {
-        try await send(
-          &report, to: cluster, version: UInt32(clamping: version))
+        try await send(&report, to: cluster)
       } catch {
         await cluster.close()
         throw error
@@ -45,7 +43,7 @@ struct ImportRun {
       await cluster.close()
     } else {
       report.result.assignNames()
-      await advise(&report, on: nil, version: StateMachine.newestVersion)
+      await advise(&report, on: nil)
       if let out = flags.out, !flags.dryRun {
         report.changes = read.jobs.map { _ in .written }
         report.steps = try ImportModules.write(report.result.jobs, to: out).map {
@@ -90,21 +88,19 @@ struct ImportRun {
     if [.table, .wide].contains(global.outputFormat) { try Terminal.printData(wrapped) }
   }
 
-  /// Returns the cluster and its machine version, or nil for a dry run that cannot reach it.
-  private func connect(_ report: inout ImportReport) async throws -> (Cluster, UInt64)? {
+  /// Returns the cluster, or nil for a dry run that cannot reach it.
+  private func connect(_ report: inout ImportReport) async throws -> Cluster? {
     let isOptional = flags.dryRun && !flags.prune
     var opened: Cluster?
     do {
       var cluster = try await Cluster.connect(global)
       cluster.printsWarnings = false
       opened = cluster
-      // A node reports the version that it has applied, so a read first forces it to catch up.
+      // Connecting alone does not show whether the cluster responds.
       let _: ListJobsResponse = try await cluster.read(
         Methods.JobService.listJobs, ListJobsRequest(pageSize: 1),
         timeout: isOptional && global.timeout == nil ? Self.dryRunTimeout : nil)
-      let status: ClusterStatus = try await cluster.read(
-        Methods.ClusterService.getStatus, GetStatusRequest(local: true))
-      return (cluster, status.machineVersion)
+      return cluster
     } catch {
       await opened?.close()
       guard isOptional, let problem = error as? Problem else { throw error }
@@ -118,15 +114,10 @@ struct ImportRun {
     }
   }
 
-  private func send(_ report: inout ImportReport, to cluster: Cluster, version: UInt32)
-    async throws
-  {
+  private func send(_ report: inout ImportReport, to cluster: Cluster) async throws {
     var options = JobMerge.Options()
-    (options.hasRecords, options.overwrites) = (version.follows(.importRecords), flags.overwrite)
-    options.updatesDefaults = flags.updateDefaults
-    options.hasOrderGroups = version.follows(.importAdvice)
-    let applier = ImportApplier(
-      cluster: cluster, checksVersions: version.follows(.expectedJobVersions))
+    (options.overwrites, options.updatesDefaults) = (flags.overwrite, flags.updateDefaults)
+    let applier = ImportApplier(cluster: cluster)
     let plan = try await applier.plan(&report, options, prunes: flags.prune)
     if flags.dryRun {
       if flags.prune { report.deleted = plan.gone.map(\.name).sorted() }
@@ -139,7 +130,7 @@ struct ImportRun {
       try await applier.apply(plan, to: &report, prunes: flags.prune)
     }
     for warning in ImportReport.warnings(of: report.jobs) { report.result.warn(warning) }
-    await advise(&report, on: cluster, version: version)
+    await advise(&report, on: cluster)
     for job in plan.gone where !flags.prune {
       let state = job.enabled == false ? "" : " but is still enabled"
       report.result.warn(
@@ -150,26 +141,19 @@ struct ImportRun {
     }
   }
 
-  private func advise(_ report: inout ImportReport, on cluster: Cluster?, version: UInt32) async {
+  private func advise(_ report: inout ImportReport, on cluster: Cluster?) async {
     guard !report.result.jobs.isEmpty else { return }
-    report.accountsReachOperators = version.follows(.importAdvice)
     var warnings: [String?] = []
     if report.changes?.contains(.created) != false {
       if crontab == nil { warnings.append(await ImportAdvice.slots(of: flags.host, on: cluster)) }
-      if let cluster, version.follows(.operators) {
-        warnings += await ImportAdvice.monitoring(of: cluster)
-      }
+      if let cluster { warnings += await ImportAdvice.monitoring(of: cluster) }
     }
-    if !version.follows(.importRecords) {
-      warnings += ImportAdvice.olderCluster(report.result)
-    } else {
-      warnings.append(ImportAdvice.earlierDefaults(report.merges))
-      // Do not repeat a warning that the cluster has already given.
-      if !report.jobs.contains(where: { $0.hasWarning(.noMailDomain) }) {
-        let notified = Set(report.jobs.flatMap { $0.notify?.to ?? [] })
-        let recipients = report.result.localRecipients.filter(notified.contains)
-        warnings.append(await ImportAdvice.mailDomain(for: recipients, on: cluster))
-      }
+    warnings.append(ImportAdvice.earlierDefaults(report.merges))
+    // Do not repeat a warning that the cluster has already given.
+    if !report.jobs.contains(where: { $0.hasWarning(.noMailDomain) }) {
+      let notified = Set(report.jobs.flatMap { $0.notify?.to ?? [] })
+      let recipients = report.result.localRecipients.filter(notified.contains)
+      warnings.append(await ImportAdvice.mailDomain(for: recipients, on: cluster))
     }
     for case let warning? in warnings { report.result.warn(warning) }
   }
