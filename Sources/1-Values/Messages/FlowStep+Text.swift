@@ -12,17 +12,12 @@ extension FlowStep {
     """
     when=failure, when=always, condition="FILTER", undoes=STEP,STEP, undoes=none, undoes=all, \
     allow-failure, for-each=POINTER, parallel=N, input.NAME=SOURCE, on=HOST, spread, share-workspace, \
-    repeat-on-change, timeout=DURATION, retries=N, retry-delay=DURATION, retry-scope=flow, \
-    retry-scope=commands, user=NAME, expect-reboot, keep-background, env=KEY=VALUE, \
-    secret=NAME=VARIABLE, via=LAUNCHER and with=KEY=VALUE
+    repeat-on-change, timeout=DURATION, retries=N, retry-delay=DURATION, user=NAME, expect-reboot, \
+    keep-background, env=KEY=VALUE, secret=NAME=VARIABLE, via=LAUNCHER and with=KEY=VALUE
     """
 
   private static let conditions: [(word: String, when: When)] = [
     ("success", .success), ("failure", .failure), ("always", .always),
-  ]
-
-  private static let retryScopes: [(word: String, scope: RetryScope)] = [
-    ("flow", .flow), ("commands", .commands),
   ]
 
   /// The undone steps, separated by commas, or `none` or `all`. A single step with one of those names
@@ -112,9 +107,11 @@ extension FlowStep {
     case "share-workspace": shareWorkspace = try flag()
     case "repeat-on-change": repeatOnChange = try flag()
     case "retry-scope":
-      retryScope = try expect(
-        Self.retryScopes.first { $0.word == value.lowercased() }?.scope,
-        "the value flow or commands")
+      throw TextError(
+        message: """
+          retry-scope has been removed, because a step's retries always repeat its whole sub-flow: to \
+          retry single commands, put retries on the sub-flow's own steps
+          """)
     case _ where key.hasPrefix("input."):
       let source = try expect(value, "a source, as in input.file=outputs.export.path")
       inputs.append(Label(String(key.dropFirst("input.".count)), source))
@@ -198,7 +195,6 @@ extension FlowStep {
     add("timeout", timeout?.exactText)
     add("retries", retries.map { String($0) })
     add("retry-delay", retryDelay?.exactText)
-    add("retry-scope", Self.retryScopes.first { $0.scope == retryScope }?.word)
     add("user", user)
     if expectReboot { words.append("expect-reboot") }
     if keepBackground { words.append("keep-background") }

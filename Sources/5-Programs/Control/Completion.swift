@@ -88,9 +88,8 @@ package enum Completion {
   static let placements = CompletionKind.custom { words, _, prefix in
     await names(words, prefix) { cluster in
       let workers = try await connectedWorkers(on: cluster)
-      // A cluster of release 0.3.0 cannot list hosts.
-      let known = try? await HostList.read("", limit: 1_000, on: cluster).items.map(\.name)
-      let hosts = (known ?? []) + workers.map(\.hostLabel)
+      let known = try await HostList.read("", limit: 1_000, on: cluster).items.map(\.name)
+      let hosts = known + workers.map(\.hostLabel)
       let labels = workers.flatMap(\.labels).map { "\($0.key)=\($0.value)" }
       return Set(prefix.isEmpty ? hosts : hosts + labels).subtracting([""]).sorted()
     }

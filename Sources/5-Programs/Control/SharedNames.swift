@@ -9,5 +9,4 @@ extension NameSpecification {
   package static var zone: Self {
     [.customLong("zone"), .customLong("timezone"), .customLong("tz")]
   }
-  package static var runMissed: Self { [.customLong("run-missed"), .customLong("make-up")] }
 }

@@ -15,8 +15,9 @@ import Testing
           return mention
         }
       }
-      // The changelog says which earlier names keep working.
+      // The changelog says which names keep working, and which have been removed.
       let allowsAliases = advice.path.hasSuffix("/changelog.md")
+      if allowsAliases { mentions.removeAll(where: PreviousManualTests.usesRemovedName) }
       for mention in mentions {
         var verdict = allowsAliases ? nil : verdicts[mention]
         if verdict == nil {

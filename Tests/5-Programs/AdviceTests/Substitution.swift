@@ -59,7 +59,7 @@ struct Substitution {
   ]
 
   private static var jobFlags: [String] {
-    JobOptions.rows.filter { !$0.isHidden }.map { "--" + $0.flag } + ["--set-env"]
+    JobOptions.rows.map { "--" + $0.flag } + ["--set-env"]
   }
 
   /// The groups whose `update` is the generic one.

@@ -95,7 +95,6 @@ import Units
   }
 
   @Test(arguments: [
-    ("UNIMPLEMENTED", "n1", "does not support automatic sign-in"),
     ("UNAUTHENTICATED", "n1", "refused"),
     ("", "", "no leader"),
   ])

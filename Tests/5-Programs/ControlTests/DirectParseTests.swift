@@ -19,7 +19,7 @@ import Testing
 
   @Test(arguments: [
     "exec enqueue a --wait --queue=q --on h1 --on h2 x=1", "jobs", "job -n 3", "job get list",
-    "job create a --command x --cron @daily --tz UTC --enable --no-enable --cpu-permille 5",
+    "job create a --command x --cron @daily --tz UTC --enable --no-enable --cpu 5 --edition 2027",
     "job update a --no-steps --retries -1", "run --on h -- ls --queue --help", "job --help",
     "job create --retries 1 -h", "run a --wait --timeout=5s", run(values: 64),
   ])

@@ -22,7 +22,7 @@ import Units
       of: "n1")
     try report.add(
       .success([finding("n2", "clock", .good), finding("n1", "clock", .good)]), of: "n2")
-    try report.add(.failure(Problem("no", code: "UNIMPLEMENTED", status: .unavailable)), of: "n3")
+    try report.add(.failure(Problem("no response", status: .unavailable)), of: "n3")
     #expect(
       DoctorReport.lines(report.findings(of: ["n1", "n2", "n3"]), all: false) == [
         "   NODE     CHECK   FINDING",
@@ -30,25 +30,26 @@ import Units
         "✓  n1               lag, clock",
         "✗  n2       clock   is bad",
         "                    fix: do this",
-        "!  n3       doctor  the node's release is too old to check its own machine",
-        "                    fix: upgrade the node",
-        "5 checks: 1 bad, 1 warning",
+        "✗  n3       member  no response",
+        "                    fix: start the node, or restart it if it hangs, and check the network",
+        "5 checks: 2 bad, 0 warnings",
       ])
   }
 
-  @Test func nodesOfAnOlderReleaseWithoutALeaderAreBad() {
+  @Test func clusterWithoutALeaderIsBadEvenIfNoNodeRanTheChecks() {
     var report = DoctorReport()
     report.addQuorumIfMissing(ClusterStatus(node: "n1"))
     #expect(report.findings(of: []).map(\.verdict) == [.bad])
   }
 
-  @Test(arguments: [(["version"], "1 warning"), (["version", "jobs"], "all good")])
-  func jobsThatNoNodeChecksAreNotAllGood(_ checks: [String], _ summary: String) throws {
+  @Test func jobsThatTheUpgradeChangedAreAWarning() {
     var report = DoctorReport()
-    try report.add(.success(checks.map { finding("", $0, .good) }), of: "n1")
-    report.addJobsIfMissing()
-    #expect(
-      DoctorReport.lines(report.findings(of: []), all: false).last?.hasSuffix(summary) == true)
+    report.addJobsChangedByUpgrade([])
+    #expect(report.findings(of: []).isEmpty)
+    report.addJobsChangedByUpgrade([Job(name: "etl"), Job(name: "release")])
+    let findings = report.findings(of: [])
+    #expect(findings.map(\.verdict) == [.warning] && findings.map(\.check) == ["upgrade"])
+    #expect(findings.first?.finding.hasSuffix("etl, release") == true)
   }
 
   @Test func hostsThatHaveLeftTheirInventoryAreAWarning() {

@@ -19,7 +19,9 @@ enum EveryField {
   ]
 
   static func leaves(of message: (some WireMessage).Type) -> [MessageType.Leaf] {
-    MessageType(message).leaves.filter { leaf in !excluded.keys.contains(where: leaf.path.isOrIsIn)
+    // The edition has no effect, and only a hidden flag; see SpellingTests.
+    MessageType(message).leaves.filter { leaf in
+      leaf.path != "edition" && !excluded.keys.contains(where: leaf.path.isOrIsIn)
     }
   }
 
@@ -29,7 +31,6 @@ enum EveryField {
   static func sample(for leaf: MessageType.Leaf) -> (text: String, json: JSON) {
     switch leaf.field.kind {
     case .bool: ("true", .bool(true))
-    case .number where leaf.path == "edition": ("2027", .number("2027"))
     case .number where leaf.path.hasSuffix("_permille"): ("7.5", .number("7500"))
     case .number(let max): ("7", max == .max ? .string("7") : .number("7"))
     case .size: ("7168", .string("7168"))

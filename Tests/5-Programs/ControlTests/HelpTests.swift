@@ -142,10 +142,10 @@ import Testing
   }
 
   @Test(arguments: [
-    ("", "  notice"), ("job create", "--cpu-permille"), ("job create", "--tz"),
-    ("unfreeze", "--make-up"), ("execution", "  refuse"), ("consumer create", "--reenter"),
+    ("job create", "--tz"), ("job create", "edition"), ("job update", "edition"),
+    ("run", "edition"),
   ])
-  func helpHidesOldSpellings(_ command: String, _ spelling: String) {
+  func helpHidesOtherSpellings(_ command: String, _ spelling: String) {
     #expect(!lines(command).contains { $0.contains(spelling) })
   }
 }

@@ -82,7 +82,7 @@ import Units
     let isOff = isSwitch && info.field.options.group == nil
     return [
       code(info.path), code(((manifest?.objects ?? []) + [key?.name ?? ""]).joined(separator: ".")),
-      flags(JobOptions.rows.filter { $0.path == flagPath && !$0.isHidden }, isSwitch: isSwitch),
+      flags(JobOptions.rows.filter { $0.path == flagPath }, isSwitch: isSwitch),
       key.map { words($0.value) } ?? "", info.defaultText ?? (isOff ? "false" : "none"),
       ([info.summary] + info.details).joined(separator: " "),
     ]

@@ -129,9 +129,9 @@ import Units
         "job j unchanged", "schedule j/old deleted", "schedule j/default updated: cron",
         "schedule j/n created",
       ])
-    #expect(changed.job.schedule == "@daily" && !changed.steps.contains { $0.comesWithJob })
-    let new = try plan(text, StoredJobs())
-    #expect(new.job.schedule == "@hourly" && new.steps.map(\.comesWithJob) == [true, false])
+    for one in [changed, try plan(text, StoredJobs())] {
+      #expect(Set(one.statedSchedules.map(\.name)) == ["default", "n"])
+    }
   }
 
   @Test func filesAreReadAsPeopleSaveThem() throws {
@@ -202,8 +202,15 @@ import Units
   @Test func largeSetsAreSplit() throws {
     let jobs = (0..<501).map { #"{"name":"j\#($0)","handler":"h"}"# }.joined(separator: ",")
     let plans = try read(Bytes("[\(jobs)]".utf8)).map { try JobPlan($0, in: StoredJobs()) }
-    #expect(JobApplier.batches(plans).map(\.count) == [500, 1])
-    #expect(JobSetApplier.batches(plans + plans)?.map(\.count) == [1_000, 2])
+    #expect(try JobSetApplier.batches(plans + plans).map(\.count) == [1_000, 2])
+  }
+
+  @Test func jobThatExceedsOneRequestIsRejected() throws {
+    let schedules = (0...5_000).map { #"{"name":"s\#($0)","cron":"@daily"}"# }.joined(
+      separator: ",")
+    let large = try plan(#"{"name":"j","handler":"h","schedules":[\#(schedules)]}"#, StoredJobs())
+    let problem = #expect(throws: Problem.self) { try JobSetApplier.batches([large]) }
+    #expect(problem?.message.contains("job j is too large to apply") == true)
   }
 
   @Test func exportNamesWhatItLeavesOut() throws {

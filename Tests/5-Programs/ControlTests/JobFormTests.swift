@@ -45,12 +45,12 @@ import Units
   }
 
   @Test(arguments: [("", "unset-"), ("false", "no-")])
-  func aKeyOfAnEditionHasThreeStates(typed: String, prefix: String) throws {
-    let stored = Job(name: "j", edition: 2027, mayMove: true)
+  func anOptionalSwitchHasThreeStates(typed: String, prefix: String) throws {
+    let stored = Job(name: "j", mayMove: true)
     let values = posted(stored, ["may_move": typed])
     #expect(
       try JobEditor.read(values, into: stored)
-        == Job(name: "j", edition: 2027, mayMove: Bool(typed)))
+        == Job(name: "j", mayMove: Bool(typed)))
     let line = JobEditor.command(CLICommand("job update", "j"), values).text
     #expect(line == "clusterctl job update j --\(prefix)may-move")
   }
@@ -61,7 +61,10 @@ import Units
       let stored = Job(name: "j", handler: "h")
       let job = try JobEditor.read(posted(stored, [leaf.path: text]), into: stored)
       let file = try FileObject(file: "j.json", text: Bytes(PortableJob(job, []).file().utf8))
-      #expect(try JobFile.jobs(in: file).map(\.job) == [job], "\(leaf.path)")
+      // In a file, a target without a mode would select many hosts, so the export states the mode.
+      var expected = job
+      if job.target?.mode == .unspecified { expected.target?.mode = .one }
+      #expect(try JobFile.jobs(in: file).map(\.job) == [expected], "\(leaf.path)")
     }
   }
 

@@ -133,7 +133,8 @@ import YAML
     "zone: UTC, schedules: [{every: 1h30m}]", "environment: {A: 1.10}, approval: {}",
     "schedules: [{interval: {every: 2, unit: MONTH, anchor_time: 2037-01-05T09:00:00Z}}]",
     "payload_schema: {properties: {a: {type: string, default: 1.10}}}",
-    "edition: 2027, target: {wave: 2}, deduplication: {}", "edition: 2027, target: {count: 2}",
+    "target: {wave: 2}, deduplication: {}", "target: {count: 2}",
+    "edition: 2027, target: {wave: 2}",
     "event: vm.*, filter: key = a, coalesce: yes, reenter: 1, include_parts: no",
   ])
   func shortFormsAndLooseValues(keys: String) throws {
@@ -198,32 +199,10 @@ import YAML
     #expect(source.position(ofField: "manifest" + ManifestCheck.pointer(refusal))?.line == 3)
   }
 
-  @Test func targetWithoutAModeStaysOnOneHostThroughAnUpgradeAndAnExport() throws {
-    let old = Job(name: "j", target: Target(wave: 2), command: "x")
-    var direct = old
-    direct.edition = 2027
-    #expect(old.upgraded(to: .of2027).target?.mode == .one)
-    for job in [old, direct] {
-      let file = try FileObject(
-        file: "j.json", text: JobSpec.file(of: [StoredJobs().spec(of: job)]))
-      #expect(try JobFile.jobs(in: file).map(\.job.target?.isSpread) == [false])
-    }
-  }
-
-  @Test func upgradeExplainsTheKeysForSSHHostsAndLaunchers() {
-    let job = Job(name: "j", target: Target(mode: .all), command: "x", launcher: "podman")
-    let lines = JobUpgrade.lines(for: job, in: StoredJobs()).filter {
-      $0.contains("# without this")
-    }
-    #expect(
-      Set(lines.map { $0.prefix { $0 != "#" } })
-        == ["sshHosts: false  ", "interruptionUsesRetry: true  "])
-  }
-
-  @Test func upgradeKeepsThePartsOfAListenerThatAnEarlierReleaseDeployed() {
-    let stored = StoredJobs(declared: ["on"], events: ["on": "execution.failed"])
-    let lines = JobUpgrade.lines(for: Job(name: "on", module: "m", handler: "on.sh"), in: stored)
-    #expect(lines.map { $0.prefix { $0 != ":" } } == ["edition", "includeParts"])
+  @Test func storedTargetWithoutAModeStaysOnOneHostThroughAnExport() throws {
+    let job = Job(name: "j", target: Target(wave: 2), command: "x")
+    let file = try FileObject(file: "j.json", text: JobSpec.file(of: [StoredJobs().spec(of: job)]))
+    #expect(try JobFile.jobs(in: file).map(\.job.target?.isSpread) == [false])
   }
 
   /// A manifest that an earlier release accepted is logged byte for byte, so applying it changes nothing.

@@ -70,18 +70,14 @@ import Units
     #expect(table.rows[0].contains("disabled"))
   }
 
-  /// Release 0.3.0 sends these sentences without codes.
   @Test(
     arguments: [
-      (.jobDeleted, "any wording", false), (.noWorker, "deleted; but only in words", true),
-      (.unspecified, "deleted; 2 of its executions live", false),
-      (.unspecified, "its module is disabled: it runs again when that is enabled", false),
-      (.unspecified, "its module is deleted, and it runs the files that it had", true),
+      (.jobDeleted, "any wording", false), (.moduleDisabled, "any wording", false),
+      (.noWorker, "deleted; but only in words", true),
     ] as [(Warning.Code, String, Bool)])
   func codeDecidesWhetherAJobIsInService(_ code: Warning.Code, _ text: String, _ expected: Bool) {
     var job = Job(name: "j")
-    job.warnings = [text]
-    if code != .unspecified { job.warningDetails = [Warning(code, message: text)] }
+    job.codedWarnings = [Warning(code, message: text)]
     #expect(job.isInService == expected)
   }
 

@@ -14,7 +14,7 @@ import Testing
     for (words, _) in CommandTests.leaves {
       #expect(page.contains("# \(words.joined(separator: " "))\n"))
     }
-    for row in JobOptions.rows where !row.isHidden {
+    for row in JobOptions.rows {
       #expect(page.contains("\(row.flag) ") || page.contains("]\(row.flag)`"))
     }
     #expect(page.components(separatedBy: "`--tls-key FILE`").count == 2)

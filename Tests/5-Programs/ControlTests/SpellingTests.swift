@@ -5,34 +5,18 @@ import Testing
 @testable import Control
 @testable import ControlMain
 
-/// Earlier spellings keep working, and the words of other tools work or get a hint.
+/// The words of other tools work or get a hint, and a removed name is rejected with its replacement.
 @Suite struct SpellingTests {
   private func words(_ line: String) -> [String] { line.split(separator: " ").map(String.init) }
-
-  @Test func everyEarlierSpellingStillExists() {
-    for line in EarlierSpellings.text.split(separator: "\n") {
-      let all = words(String(line))
-      let names = all.prefix { !$0.hasPrefix("-") }.joined(separator: " ").split(separator: "|")
-      let typed = words(String(names[0]))
-      let (path, rest) = CommandPath.resolve(typed)
-      #expect(rest.isEmpty, "\(names[0])")
-      for alias in names.dropFirst() {
-        #expect(
-          CommandPath.resolve(Array(typed.dropLast()) + [String(alias)]).path.words == path.words)
-      }
-      guard !path.isGroup else { continue }
-      let known = ArgumentInfo.all(of: path.command).flatMap { $0.names + $0.negations }
-      #expect(all.filter { $0.hasPrefix("-") && !known.contains($0) } == [], "\(names[0])")
-    }
-  }
 
   @Test(arguments: [
     ("run a --wait", "run a --wait"), ("log a", "logs a"), ("job logs a", "job logs a"),
     ("retry a", "execution requeue a"), ("execution retry a", "execution requeue a"),
-    ("execution rerun a", "execution requeue a"), ("execution refuse a", "execution reject a"),
+    ("execution rerun a", "execution requeue a"),
     ("job pause a", "job disable a"), ("job resume a", "job enable a"), ("jobs ls", "job list"),
     ("flow a", "execution flow a"), ("kill a", "execution cancel a"),
-    ("ps --job a", "execution list --state running --job a"), ("notice ls", "notification list"),
+    ("ps --job a", "execution list --state running --job a"),
+    ("notifications ls", "notification list"),
     ("-o json get jobs", "job list -o json"), ("get job a", "job get a"),
     ("describe queue a", "queue get a"), ("rm job a -y", "job delete a -y"),
     ("get event types", "event type list"), ("job describe a", "job get a"),
@@ -66,6 +50,24 @@ import Testing
     ("job create a --command echo hello", "unexpected argument", "quote a value"),
     ("job create a --command ls -l", "unknown option '-l'", "quote a value"),
     ("execution list --running", "unknown option", "'--state running'"),
+    ("job upgrade --all", "the command 'job upgrade' has been removed", "same defaults"),
+    ("notice ls", "the command 'notice' has been removed", "'clusterctl notification'"),
+    ("execution refuse a", "the command 'execution refuse' has", "'clusterctl execution reject'"),
+    ("job update a --cpu-permille 500", "the option '--cpu-permille' has been removed", "cores"),
+    ("job update a --no-inherit-values", "the option '--no-inherit-values' has", "inputs"),
+    ("job update a --strict-outputs", "the option '--strict-outputs' has", "inputs"),
+    ("job update a --unset-repeat-on-change", "the option '--unset-repeat-on-change' has", "step"),
+    ("job update a --cleanup-scope=needs", "the option '--cleanup-scope' has", "undoes"),
+    ("job update a --interruption-uses-retry", "the option '--interruption-uses-retry'", "onLost"),
+    ("job create a --handler h --exact-integers", "the option '--exact-integers' has", "Number("),
+    ("unfreeze --make-up", "unknown option '--make-up'", "'--run-missed'?"),
+    ("release --make-up each", "unknown option '--make-up'", "'--run-missed'?"),
+    ("consumer update a --reenter 1", "unknown option '--reenter'", "'--max-reentries'?"),
+    ("event type update a --consumers-win", "unknown option", "'--keep-for-consumers'?"),
+    ("retry a --failed-only", "unknown option '--failed-only'", "'--failed'?"),
+    ("job create a --command b --edition none", "--edition: ", "job create --help"),
+    ("job update a --edition 2028", "--edition: ", "job update --help"),
+    ("run --edition none -- true", "--edition: ", "run --help"),
     ("job get", "missing expected argument", "see 'clusterctl job get --help'"),
     ("job create a", "the job has nothing to run", "see 'clusterctl job create --help'"),
   ])
@@ -85,8 +87,7 @@ import Testing
 
   @Test(arguments: [
     ("--cron @daily --tz UTC", "--schedule @daily --zone UTC"), ("--timezone UTC", "--zone UTC"),
-    ("--cpu 0.5", "--cpu-permille 500"), ("--retry-multiplier 1.5", "--retry-multiplier 1500"),
-    ("--retry-multiplier 100", "--retry-multiplier 100000"), ("--on db1", "--on host=db1"),
+    ("--on db1", "--on host=db1"),
   ])
   func flagsMeanTheSame(_ new: String, _ old: String) async throws {
     func job(_ flags: String) async throws -> Job {
@@ -94,6 +95,36 @@ import Testing
     }
     let (first, second) = (try await job(new), try await job(old))
     #expect(first == second && first != Job(name: "j", handler: "h"))
+  }
+
+  @Test func factorsAndCoresAreNeverReadAsThousandths() async throws {
+    func job(_ flags: String) async throws -> Job {
+      try await JobCreate.asyncParse(words("j --handler h " + flags)).definition()
+    }
+    #expect(try await job("--cpu 0.5").resources?.cpuPermille == 500)
+    #expect(try await job("--retry-multiplier 1.5").retry?.multiplierPermille == 1_500)
+    #expect(try await job("--retry-multiplier 100").retry?.multiplierPermille == 100_000)
+    for factor in ["1000", "2000", "100000"] {
+      let problem = await #expect(throws: Problem.self) {
+        try await job("--retry-multiplier " + factor)
+      }
+      #expect(problem?.hint?.contains("from 1 to 100") == true)
+    }
+  }
+
+  @Test(arguments: [("", nil), ("--edition 2027", 2027)] as [(String, UInt32?)])
+  func editionIsSentOnlyIfItIsStated(_ flag: String, _ sent: UInt32?) async throws {
+    let created = try await JobCreate.asyncParse(words("j --command x \(flag)")).definition()
+    #expect(created.edition == sent)
+    let update = try await JobUpdate.asyncParse(words("j --queue q \(flag)"))
+      .request(for: Job(name: "j", edition: 2027))
+    #expect(update.job?.edition == sent && update.updateMask.contains("edition") == (sent != nil))
+    let run = try await RunShortcut.asyncParse(words("\(flag) -- true"))
+    #expect(try await run.oneOff.request(with: run.command).edition == sent ?? 0)
+  }
+
+  @Test func jobIsShownWithoutItsEdition() {
+    #expect(JobText.lines(Job(name: "j", edition: 2027)) == JobText.lines(Job(name: "j")))
   }
 
   @Test(

@@ -26,9 +26,9 @@ import Units
       FlowStep(name: "a", payload: Bytes(#"{"k": " -- "}"#.utf8), command: "one\ntwo", retries: 0)
     ),
     (
-      "a spread share-workspace=false retry-scope=flow undoes=all input.x=item",
+      "a spread share-workspace=false undoes=all input.x=item",
       FlowStep(
-        name: "a", spread: true, shareWorkspace: false, retryScope: .flow, undoesAll: true,
+        name: "a", spread: true, shareWorkspace: false, undoesAll: true,
         inputs: [Label("x", "item")])
     ),
     (
@@ -46,7 +46,8 @@ import Units
     ("a timeout=5", "timeout needs"), ("a on=", "on needs"), (#"a on="x"#, "on needs"),
     ("a env=A", "env needs"), ("a env=A=1 env=A=2", "given twice"), ("a undoes=", "undoes needs"),
     ("a input.x", "input.x needs"), ("a input.x=item input.x=item", "given twice"),
-    ("a spread=1", "spread needs"), ("a retry-scope=all", "retry-scope needs"),
+    ("a spread=1", "spread needs"),
+    ("a retry-scope=flow", "put retries on the sub-flow's own steps"),
     ("a retries=1 retries=2", "given twice"), ("a 1 2", "given twice"), ("a [1", "not valid JSON"),
   ])
   func errorNamesTheMistake(text: String, words: String) {

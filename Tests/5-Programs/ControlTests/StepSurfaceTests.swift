@@ -15,7 +15,7 @@ import Units
        "launcherOptions": {"host": "db1"}, "secrets": [{"name": "s", "environment": "S"}]},
       {"name": "none", "job": "k", "needs": ["a"], "payload": [1], "forEach": "/payload", "parallel": 2,
        "allowFailure": true, "condition": "outputs.a.rows > 0", "spread": true, "shareWorkspace": false,
-       "repeatOnChange": false, "retryScope": "commands", "inputs": {"n": "item", "rows": "outputs.a.rows"}},
+       "repeatOnChange": false, "inputs": {"n": "item", "rows": "outputs.a.rows"}},
       {"name": "all", "command": "x", "when": "failure", "undoes": "all", "keepBackground": true},
       {"name": "boot", "command": "x", "needs": ["a"], "expectReboot": true},
       {"name": "b", "command": "x", "when": "failure", "undoes": ["all"]},

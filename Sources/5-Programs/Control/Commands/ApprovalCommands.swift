@@ -122,11 +122,6 @@ struct ExecutionApprove: ClusterCommand {
     }
     let review = try await ApprovalReview.find(execution, toApprove: true, on: cluster)
     let (id, current) = (review.execution.id, review.plan?.fingerprint ?? "")
-    guard fingerprint == nil || !current.isEmpty || !review.execution.awaitsApproval else {
-      throw Problem(
-        "the cluster cannot check --fingerprint", hint: "upgrade all nodes first",
-        status: .unavailable)
-    }
     // Without --fingerprint, the current one ensures that the output shows what was approved.
     let approved: Execution = try await cluster.write(
       Methods.ExecutionService.approveExecution,
@@ -148,7 +143,7 @@ struct ExecutionRefuse: ClusterCommand {
       Examples:
         clusterctl execution reject 0000000D80001
         clusterctl execution reject 0000000D80001 --note 'not during the sale'
-      """, aliases: ["refuse"])
+      """)
 
   @OptionGroup var global: GlobalOptions
   @Argument(help: ExecutionID.help, completion: Completion.executions) var execution: String

@@ -11,8 +11,9 @@ struct DoctorCommand: ClusterCommand {
       Checks the quorum, progress, versions and Linux control groups (cgroups). On each node, it checks \
       for impairments, and checks the clock, \
       replication lag, disk sync latency, free space, open file limit, certificate and time zone data. \
-      Also warns about unhealthy jobs, absent hosts, hosts that have left their inventory, undelivered \
-      notifications, lagging consumers and expiring tokens. The command works even if the cluster has no leader.
+      Also warns about unhealthy jobs, jobs that an upgrade has changed, absent hosts, hosts that have left \
+      their inventory, undelivered notifications, lagging consumers and expiring tokens. The command works \
+      even if the cluster has no leader.
 
       Exits with status 0 if no check failed (there may be warnings), 1 if a check failed, and \
       2 if no node responds.
@@ -57,13 +58,7 @@ struct DoctorCommand: ClusterCommand {
         of: member.name)
     }
     report.addQuorumIfMissing(roster.status)
-    report.addJobsIfMissing()
-    if !roster.status.leader.isEmpty,
-      let hosts = try? await HostList.read(
-        "", timeout: min(cluster.timeout, .seconds(3)), on: cluster)
-    {
-      report.addDepartedHosts(among: hosts.items)
-    }
+    if !roster.status.leader.isEmpty { await DoctorCommand.checkRecords(&report, roster, cluster) }
     let findings = report.findings(of: chosen.map(\.name))
     switch cluster.output {
     case .table, .wide:
@@ -76,6 +71,26 @@ struct DoctorCommand: ClusterCommand {
     let bad = findings.filter { $0.verdict == .bad }.map(DoctorReport.name)
     guard bad.isEmpty else {
       throw Problem("failed checks: \(bad.joined(separator: ", "))", status: .failed)
+    }
+  }
+
+  /// Adds the findings that come from lists. They are left out if a list cannot be read quickly, so that
+  /// an unhealthy cluster still gets its report.
+  private static func checkRecords(
+    _ report: inout DoctorReport, _ roster: Roster, _ cluster: Cluster
+  )
+    async
+  {
+    var quick = cluster
+    quick.timeout = min(cluster.timeout, .seconds(3))
+    if let hosts = try? await HostList.read("", on: quick) {
+      report.addDepartedHosts(among: hosts.items)
+    }
+    // A cluster that is still being upgraded does not know the filter's field.
+    if roster.status.machineVersion >= 13,
+      let jobs = try? await quick.allJobs(filter: "changed_by_upgrade = true")
+    {
+      report.addJobsChangedByUpgrade(jobs)
     }
   }
 

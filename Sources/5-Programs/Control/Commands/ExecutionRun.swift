@@ -205,15 +205,10 @@ struct ExecutionRun: ClusterCommand {
     switch request {
     case .execute(let request):
       return try await cluster.write(Methods.JobService.executeJob, request)
-    case .enqueue(let request):
-      var (manual, answer) = (request, EnqueueResponse())
-      manual.manual = true
-      do {
-        answer = try await cluster.write(Methods.ExecutionService.enqueue, manual)
-      } catch let problem as Problem where problem.code.hasPrefix("UNIMPLEMENTED") {
-        // Machine versions before 12 reject `manual`.
-        answer = try await cluster.write(Methods.ExecutionService.enqueue, request)
-      }
+    case .enqueue(var request):
+      request.manual = true
+      let answer: EnqueueResponse = try await cluster.write(
+        Methods.ExecutionService.enqueue, request)
       var made = Execution(id: answer.execution, state: answer.state)
       // A blocked execution may be a run on many hosts, whose omitted hosts have to be reported.
       if !wait, !made.id.isEmpty, made.state == .blocked || [.json, .yaml].contains(cluster.output)

@@ -102,9 +102,8 @@ struct UnfreezeCommand: ClusterCommand {
   @OptionGroup var global: GlobalOptions
   @Argument(help: "The ID of the freeze. Required if more than one is active.") var id: String?
   @Flag(
-    name: .runMissed,
     help: "Run the missed scheduled runs, according to each schedule's --catch-up policy.")
-  var makeUp = false
+  var runMissed = false
 
   func run(on cluster: Cluster) async throws {
     var others = try await cluster.read(
@@ -122,9 +121,10 @@ struct UnfreezeCommand: ClusterCommand {
       return Printer(format: cluster.output).object(Empty(), name: "") { ["nothing is frozen"] }
     }
     let freeze: FreezeRecord = try await cluster.write(
-      Methods.QueueService.unfreeze, UnfreezeRequest(freeze: chosen, makeUp: makeUp))
+      Methods.QueueService.unfreeze, UnfreezeRequest(freeze: chosen, makeUp: runMissed))
     others.removeAll { $0.id == freeze.id }
-    let madeUp = makeUp ? "; \(NumberText.count(freeze.madeUp, "catch-up run")) created so far" : ""
+    let madeUp =
+      runMissed ? "; \(NumberText.count(freeze.madeUp, "catch-up run")) created so far" : ""
     Printer(format: cluster.output).object(freeze, name: freeze.id) {
       let leftOut = NumberText.count(freeze.leftOut, "scheduled run")
       return ["freeze \(freeze.id) has ended; it skipped \(leftOut)\(madeUp)"]

@@ -8,7 +8,7 @@ struct JobCommand: AsyncParsableCommand {
     subcommands: [
       JobList.self, JobGet.self, JobCreate.self, JobUpdate.self, JobRun.self, JobLogs.self,
       JobEnable.self, JobDisable.self, JobOutcomes.self, JobExport.self, JobApply.self,
-      JobHistoryList.self, JobRollBack.self, JobRenameCommand.self, JobUpgrade.self, JobDelete.self,
+      JobHistoryList.self, JobRollBack.self, JobRenameCommand.self, JobDelete.self,
     ], defaultSubcommand: JobList.self, aliases: ["jobs"])
 }
 
@@ -42,8 +42,7 @@ struct JobList: WatchableCommand {
     func select(_ jobs: [Job]) throws(Problem) -> [Job] {
       guard jobs.isEmpty || jobs.contains(where: { $0.health != nil }) else {
         throw Problem(
-          "the cluster's release does not report the health of jobs",
-          hint: "use --failing until the nodes are upgraded", status: .unavailable)
+          "your role cannot see the health of jobs", hint: "omit --health", status: .notPermitted)
       }
       return jobs.filter { job in
         guard let state = job.health?.state, state != .unspecified else { return false }
@@ -94,7 +93,7 @@ struct JobList: WatchableCommand {
 
 extension Cluster {
   /// Returns what the jobs that have become much slower used to take, by name. A failure is ignored,
-  /// because older clusters cannot compare durations.
+  /// because the durations are only a note.
   fileprivate func formerDurations(of jobs: [Job], filter: String) async -> [String: TimeSpan] {
     guard output == .table || output == .wide, jobs.contains(where: { $0.usualDuration != nil })
     else { return [:] }
@@ -218,7 +217,7 @@ enum JobText {
   private static let ownLines: Set = [
     "name", "module", "handler", "enabled", "description", "queue", "priority", "config",
     "retry.retries", "timeouts.attempt", "schedule", "zone", "labels", "payload_schema",
-    "indexed_labels", "command", "input", "environment", "steps", "import_record",
+    "indexed_labels", "command", "input", "environment", "steps", "import_record", "edition",
   ]
 
   static func lines(_ job: Job, former: [String: TimeSpan] = [:]) -> [String] {
@@ -312,6 +311,7 @@ struct JobCreate: ClusterCommand {
   @Argument(help: "The name of the job: letters, digits, dots, dashes and underscores.")
   var name: String
   @OptionGroup var settings: FieldFlags<JobOptions>
+  @OptionGroup var edition: EditionOption
   @Option(help: ParameterFlags.definitionHelp) var param: [String] = []
   @Flag(help: "Validate the definition without creating anything.") var dryRun = false
 
@@ -329,7 +329,7 @@ struct JobCreate: ClusterCommand {
       _ = try PlacementFlags.selector([job.placement?.required ?? ""], "on")
     }
     job.payloadSchema = try ParameterFlags.schema(job.payloadSchema, setting: param)
-    if settings.given["edition"] == nil { job.edition = try Edition.fromEnvironment().stored }
+    job.edition = edition.stated
     return job
   }
 

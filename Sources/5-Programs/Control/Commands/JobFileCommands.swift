@@ -153,10 +153,10 @@ struct JobApply: ClusterCommand {
   func apply(_ wanted: [WantedJob], over known: StoredJobs, on cluster: Cluster) async throws
     -> Bool
   {
-    guard !prune || wanted.count <= JobApplier.maxPruningJobs else {
+    guard !prune || wanted.count <= JobSetApplier.maxPruningJobs else {
       throw Problem(
         """
-        --prune supports at most \(JobApplier.maxPruningJobs) jobs, but the files define \
+        --prune supports at most \(JobSetApplier.maxPruningJobs) jobs, but the files define \
         \(wanted.count)
         """,
         hint: "split the jobs among several owners", status: .data)
@@ -169,24 +169,13 @@ struct JobApply: ClusterCommand {
     let surplus = stored.surplus(of: owner, besides: Set(names))
     let template = ApplyJobsRequest(
       prune: prune, owner: owner, commit: commit, compareOnly: check, orphan: orphan)
-    var whole = JobSetApplier(plans: plans, template: template, cluster: cluster)
-    var stepwise = JobApplier(plans: plans, owner: owner, cluster: cluster)
-    let isWhole = try await whole.check(surplus: surplus)
-    var pruned = whole.pruned
-    if !isWhole {
-      try await stepwise.check()
-      // On such a cluster, only an admin may validate a prune.
-      if prune { pruned = check ? surplus : try await stepwise.pruned() }
-      Terminal.warn([
-        """
-        the files are applied step by step, so a failure can leave them partly applied: either the \
-        cluster predates release 0.5.0, or a job and its schedules exceed one request
-        """
-      ])
-    }
+    var applier = JobSetApplier(plans: plans, template: template, cluster: cluster)
+    try await applier.check(surplus: surplus)
+    let (checked, pruned) = (applier.plans, applier.pruned)
     try checkPruning(pruned.map(\.name), kept: plans.count { $0.stored?.owner == owner })
-    let checked = isWhole ? whole.plans : stepwise.plans
-    let changes = checked.flatMap(\.changes) + pruned.map(DefinitionChange.init(deleting:))
+    let changes =
+      checked.flatMap(\.changes)
+      + pruned.map { DefinitionChange("job", $0.name, from: [:], to: nil) }
     for plan in checked
     where plan.isDeclared && plan.hasChanges {
       Terminal.printError(
@@ -196,7 +185,7 @@ struct JobApply: ClusterCommand {
         fields
         """)
     }
-    let disabled = (isWhole ? whole.plans : plans).flatMap(\.disabledAgainstFile)
+    let disabled = checked.flatMap(\.disabledAgainstFile)
     Terminal.warn(
       disabled.map {
         "\($0) is disabled, although its file does not say so: enable it, or set 'enabled' in the file"
@@ -228,11 +217,7 @@ struct JobApply: ClusterCommand {
     }
     var done: [DefinitionChange] = []
     do {
-      if isWhole {
-        try await whole.run { done.append($0) }
-      } else {
-        try await stepwise.run(deleting: pruned) { done.append($0) }
-      }
+      try await applier.run { done.append($0) }
     } catch {
       let made = done.filter { $0.action != .unchanged }
       guard !made.isEmpty else { throw error }

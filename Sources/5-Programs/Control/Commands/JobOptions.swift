@@ -11,7 +11,7 @@ enum JobOptions: FlagTable {
   static let rows: [FlagRow] = FieldInfo.job.filter(\.isEditable).flatMap { info -> [FlagRow] in
     switch info.path {
     case "command": [row(for: info), scriptRow(beside: info)]
-    case "resources.cpu_permille": cpuRows(for: info)
+    case "resources.cpu_permille": [cpuRow(for: info)]
     default: [row(for: info)]
     }
   }
@@ -64,13 +64,7 @@ enum JobOptions: FlagTable {
     case "target":
       row.completion = .list(["all", "one"])
       row.read = { try ShortForm.target($0[0]) }
-    case "edition":
-      row.completion = .list(Edition.allCases.reversed().map(\.text))
-      row.help = info.plainSummary + " Default for a new job: $CARILLON_EDITION, or none."
-      row.read = {
-        FieldValues(of: Job(edition: try Edition(parsing: $0[0], of: "--edition").stored))
-      }
-    case let path where Edition.switches.contains(path): row.clearFlag = "unset-" + row.flag
+    case let path where Job.switches[path] != nil: row.clearFlag = "unset-" + row.flag
     case "rate": row.read = { try LimitFlags.rate($0[0]) }
     case "pools":
       row.completion = Pool.completion
@@ -83,8 +77,8 @@ enum JobOptions: FlagTable {
     return row
   }
 
-  /// Returns `--cpu`, followed by the older flag that takes thousandths.
-  private static func cpuRows(for info: FieldInfo) -> [FlagRow] {
+  /// Returns `--cpu`, which takes cores, whereas its field holds thousandths.
+  private static func cpuRow(for info: FieldInfo) -> FlagRow {
     var row = FlagRow(
       info.path, "cpu", "The maximum CPU use of an attempt in cores, such as 0.5 or 2.",
       valueName: "cores"
@@ -96,20 +90,17 @@ enum JobOptions: FlagTable {
       }
       return [path: .number(value)]
     }
-    var older = FlagRow(info)
-    (row.group, older.isHidden) = (info.group, true)
-    return [row, older]
+    row.group = info.group
+    return row
   }
 
-  /// Returns `--retry-multiplier`. Older scripts give thousandths, which are unambiguous because they
-  /// start at 1000, whereas a plain multiplier ends at 100.
+  /// Returns `--retry-multiplier`, which takes a factor, whereas its field holds thousandths.
   static func multiplierRow(_ path: String, showsDefault: Bool = true) -> FlagRow {
     let help = "The factor by which exponential backoff increases each retry delay, from 1 to 100."
     return FlagRow(
       path, "retry-multiplier", help + (showsDefault ? " Default: 2.0." : ""), valueName: "factor"
     ) { texts in
-      let whole = UInt32(texts[0]).flatMap { $0 >= 1_000 ? UInt64($0) : nil }
-      let parsed = whole ?? Thousandths.parse(texts[0])
+      let parsed = Thousandths.parse(texts[0])
       guard let value = parsed, value == 0 || (1_000...100_000).contains(value) else {
         throw Problem(
           "--retry-multiplier: invalid factor '\(Table.cut(texts[0], to: 80))'",
@@ -256,6 +247,7 @@ struct JobUpdate: ClusterCommand {
   @OptionGroup var global: GlobalOptions
   @Argument(help: "The name or ID of the job.", completion: Completion.jobs) var job: String
   @OptionGroup var settings: FieldFlags<Updating<JobOptions>>
+  @OptionGroup var edition: EditionOption
   @Option(
     help: ArgumentHelp(
       "Set one environment variable and keep the others. Can be repeated.", valueName: "key=value"))
@@ -287,12 +279,14 @@ struct JobUpdate: ClusterCommand {
       ("payload_schema", param + unsetParam),
     ]
     return given + edits.filter { !$0.texts.isEmpty && !given.contains($0.path) }.map(\.path)
+      + (edition.stated == nil ? [] : ["edition"])
   }
 
   func run(on cluster: Cluster) async throws {
     Terminal.warn(settings.given.warnings(about: global))
     let stored: Job = try await cluster.read(Methods.JobService.getJob, GetJobRequest(job: job))
-    let changed = try await cluster.update(request(for: stored))
+    let update = try await request(for: stored)
+    let changed: Job = try await cluster.write(Methods.JobService.updateJob, update)
     Terminal.warn(warnings(from: stored, to: changed))
     if !param.isEmpty { Terminal.warn(ParameterFlags.warnings(from: stored, to: changed)) }
     let fields = paths.joined(separator: ", ")
@@ -316,7 +310,7 @@ struct JobUpdate: ClusterCommand {
     let touched = Set(mask.map(\.topLevelField) + ["name"])
     let kept = StatedJob.values(of: stored).filter { touched.contains($0.key.topLevelField) }
     var job = try await settings.given.job(kept)
-    if !mask.contains("edition") { job.edition = stored.statedEdition }
+    job.edition = edition.stated
     job.environment.removeAll { unsetEnv.contains($0.key) }
     for variable in try setEnv.map({ try Label(flag: $0, of: "--set-env") }) {
       job.environment = job.environment.filter { $0.key != variable.key } + [variable]

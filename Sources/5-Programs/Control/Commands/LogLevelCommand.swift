@@ -64,11 +64,7 @@ struct LogLevelCommand: ClusterCommand {
       throw refusal
     }
     let failures = zip(members, problems).compactMap { member, problem in
-      problem.map {
-        "\(member.name): "
-          + ($0.isUnimplemented
-            ? "its release does not support changing the log level" : $0.message)
-      }
+      problem.map { "\(member.name): \($0.message)" }
     }
     guard failures.isEmpty else {
       throw Problem(

@@ -34,13 +34,7 @@ struct LogSearchOptions: ParsableArguments {
     )
     var (page, shownRun, runs) = (SearchLogsResponse(), "", UInt64(0))
     repeat {
-      do {
-        page = try await cluster.read(method, request, timeout: timeout)
-      } catch var problem as Problem where problem.isUnimplemented {
-        problem.message = "this node cannot search logs"
-        problem.hint = "upgrade it to release 0.6.0, or omit --search and pipe the log to grep"
-        throw problem
-      }
+      page = try await cluster.read(method, request, timeout: timeout)
       for match in page.matches {
         guard var line = match.line, keeps(line) else { continue }
         if isText, allRuns, match.run != shownRun {

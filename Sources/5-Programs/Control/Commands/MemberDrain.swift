@@ -81,7 +81,7 @@ struct MemberDrain: ClusterCommand {
 }
 
 /// Derives the next step of a node's drain from the cluster's state alone, so that the command can be
-/// repeated. It uses only methods of earlier releases, because it prepares upgrades (decision 0075).
+/// repeated. It uses only methods of the previous release, because it prepares upgrades (decision 0075).
 struct RestartPlan {
   typealias Write = (method: Messages.Method, request: any WireMessage)
   enum Step { case safe, write(Write), wait(String) }
@@ -202,7 +202,7 @@ extension RestartPlan {
     if workers.isEmpty {
       workers = page.workers.filter { $0.capacity == node.workers || node.uptime == nil }
     }
-    guard let worker = workers.first, status.machineVersion >= 11 else { return }
+    guard let worker = workers.first else { return }
     let label = worker.labels.first { $0.key == "host" }?.value ?? worker.host
     host = try await cluster.read(Methods.HostService.getHost, GetHostRequest(host: label)) as Host
   }

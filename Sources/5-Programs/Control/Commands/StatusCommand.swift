@@ -79,7 +79,7 @@ enum StatusText {
     lines.append(last)
     if let line = CertificateText.firstToEnd(in: status) { lines.append(line) }
     lines += HealthText.lines(status)
-    // A node of an earlier release passes on the other nodes' warnings, but has no such alerts.
+    // The alerts above already say what these warnings say.
     let hasAlerts = status.alerts.contains { $0.kind == .noProgress || $0.kind == .impairedNode }
     for warning in status.codedWarnings {
       if hasAlerts, warning.code == .noProgress || warning.code == .memberImpaired { continue }

@@ -93,17 +93,6 @@ package struct Cluster {
       return response
     } catch let error as CallError {
       var problem = Problem(error, context)
-      // A release without editions can report only the number of the field.
-      if problem.field.hasSuffix("/edition")
-        || error.status.code == .unimplemented
-          && method.requestRules.unsupportedFields(
-            in: request.encoded(), at: Edition.machineVersion - 1
-          )
-          .contains(where: { $0.path.hasSuffix("edition") })
-      {
-        problem.hint =
-          "edition 2027 requires release 0.6.0 on all nodes"
-      }
       // A node reports its status without a leader or a disk, so only the node itself can be at fault.
       if error.status.code == .deadlineExceeded, method == Methods.ClusterService.getStatus {
         let all = context.addresses.map(\.description).joined(separator: ", ")

@@ -156,8 +156,3 @@ extension Cluster {
     return result
   }
 }
-
-extension Problem {
-  /// Whether the node runs a release that lacks the method.
-  var isUnimplemented: Bool { code.hasPrefix("UNIMPLEMENTED") }
-}

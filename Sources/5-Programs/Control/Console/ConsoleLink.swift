@@ -52,11 +52,8 @@ struct ConsoleLink {
       }
     } catch let problem as Problem {
       // The console is needed most when the cluster is unhealthy, so a failed sign-in is not fatal.
-      let why =
-        problem.code.hasPrefix("UNIMPLEMENTED")
-        ? "this cluster's release does not support automatic sign-in"
-        : "automatic sign-in failed: \(problem.message)"
-      link.notes.append("\(why); the page will ask for a token")
+      link.notes.append(
+        "automatic sign-in failed: \(problem.message); the page will ask for a token")
     }
     return link
   }

@@ -22,8 +22,6 @@ struct FlagRow: Sendable {
   var group = FieldGroup.other
   /// Other names of the flag, which work but do not appear in the help.
   var aliases: [String] = []
-  /// Whether the help omits the flag because a better one has replaced it.
-  var isHidden = false
   /// The path of a field that cannot be set together with this one. The flag clears it.
   var rival: String?
   /// Returns whether a value of the flag sets the rival field instead of its own.
@@ -246,9 +244,7 @@ extension FlagRow {
       completion = .list(words)
     default: break
     }
-    let help = ArgumentHelp(
-      text, valueName: valueName ?? FlagRow.valueName(of: kind),
-      visibility: isHidden ? .hidden : .default)
+    let help = ArgumentHelp(text, valueName: valueName ?? FlagRow.valueName(of: kind))
     let argument: Any =
       if kind == .bool {
         Flag<Bool?>(name: name, inversion: .prefixedNo, help: help)
@@ -263,7 +259,7 @@ extension FlagRow {
     let clear = Flag<Bool>(
       wrappedValue: false, name: .customLong(clearFlag),
       help: ArgumentHelp(
-        kind == .bool ? "Let the edition decide --\(flag)." : "Remove all values of --\(flag)."))
+        kind == .bool ? "Reset --\(flag) to its default." : "Remove all values of --\(flag)."))
     return [(flag, argument), (clearFlag, clear)]
   }
 

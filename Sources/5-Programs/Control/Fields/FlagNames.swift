@@ -1,3 +1,4 @@
+internal import APISchema
 internal import ArgumentParser
 
 /// Rewrites an error about a field of the API so that it names the flag that the user typed.
@@ -22,6 +23,11 @@ package enum FlagNames {
   /// Whether a flag, given with its dashes, sets a field of a job.
   package static func isJobSetting(_ flag: String) -> Bool {
     JobOptions.rows.contains { "--" + $0.flag == flag }
+  }
+
+  /// Returns what to do instead of using the flag of a job's deleted field, given without its dashes.
+  package static func replacement(forDeleted flag: String) -> String? {
+    Schema.api["carillon.v1.Job"]?.replacement(forDeleted: flag.replacing("-", with: "_"))
   }
 }
 

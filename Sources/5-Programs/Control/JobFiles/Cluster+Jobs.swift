@@ -62,19 +62,4 @@ extension Cluster {
   package func settings() async throws -> Settings {
     try await read(Methods.SettingsService.getSettings, GetSettingsRequest())
   }
-
-  /// Updates a job from a request that contains all its values. A cluster older than release 0.3.0
-  /// accepts few nested paths, so the request is then repeated with the top-level fields.
-  package func update(_ request: UpdateJobRequest) async throws -> Job {
-    do {
-      return try await write(Methods.JobService.updateJob, request)
-    } catch let problem as Problem
-      where problem.field == "update_mask"
-      && request.updateMask.contains(where: { $0.contains(".") })
-    {
-      var whole = request
-      whole.updateMask = Set(request.updateMask.map(\.topLevelField)).sorted()
-      return try await write(Methods.JobService.updateJob, whole)
-    }
-  }
 }

@@ -1,4 +1,5 @@
 internal import Messages
+internal import Units
 
 /// Applies jobs, their schedules and the deletions in one command, which the dry run sends too. A set
 /// that exceeds one request is split between jobs.
@@ -9,16 +10,31 @@ struct JobSetApplier {
   let cluster: Cluster
   /// The jobs that `check` found to be deleted.
   private(set) var pruned: [Job] = []
+  /// The plans that `check` found to have changes, grouped by request.
+  private(set) var changedBatches: [[JobPlan]] = []
 
   /// The limits of one request. Its response repeats the jobs, and must also fit in a message.
   private static let (maxJobs, maxSchedules, maxBytes) = (1_000, 5_000, 2 << 20)
 
-  /// Splits the plans into requests. Returns nil if a single job exceeds the limits.
-  static func batches(_ plans: [JobPlan]) -> [[JobPlan]]? {
+  /// The maximum number of jobs with `--prune`, because one request must name all jobs to keep.
+  static let maxPruningJobs = 1_000
+
+  /// Splits the plans into requests. Throws if a single job exceeds the limits.
+  static func batches(_ plans: [JobPlan]) throws(Problem) -> [[JobPlan]] {
     var (batches, schedules, bytes): ([[JobPlan]], Int, Int) = ([[]], 0, 0)
     for plan in plans {
       let size = plan.statedSchedules.reduce(plan.job.encoded().count) { $0 + $1.encoded().count }
-      guard plan.steps.count <= maxSchedules, size <= maxBytes else { return nil }
+      guard plan.steps.count <= maxSchedules, size <= maxBytes else {
+        throw plan.source.problem(
+          """
+          job \(plan.job.name) is too large to apply: a job and its schedules are limited to \
+          \(NumberText.grouped(UInt64(maxSchedules))) schedules and \(maxBytes >> 20) MiB
+          """,
+          hint: """
+            divide the schedules among several jobs, or manage them with 'clusterctl schedule create' \
+            and the job with 'clusterctl job update'
+            """)
+      }
       (schedules, bytes) = (schedules + plan.steps.count, bytes + size)
       if batches.last?.count == maxJobs || schedules > maxSchedules || bytes > maxBytes {
         batches.append([])
@@ -29,34 +45,28 @@ struct JobSetApplier {
     return batches
   }
 
-  /// Validates everything, and adds the changes that only the cluster knows to the plans. Returns false
-  /// if the files have to be applied step by step.
+  /// Validates everything, and adds the changes that only the cluster knows to the plans.
   ///
   /// - Parameter surplus: The owner's jobs that are not in the files.
-  mutating func check(surplus: [Job]) async throws -> Bool {
+  mutating func check(surplus: [Job]) async throws {
     for plan in plans { try plan.checkPayloads() }
     let sent = plans.filter(\.hasChanges) + plans.filter { !$0.hasChanges && mayChange($0) }
-    guard let batches = Self.batches(sent) else { return false }
+    let batches = try Self.batches(sent)
     var items: [String: ApplyJobsResponse.Item] = [:]
     for batch in batches where !batch.isEmpty || template.prune {
       var request = request(for: batch, pruning: batches.count == 1 ? nil : surplus)
       request.validateOnly = true
-      do {
-        for item in try await send(request, batch).items { items[item.job] = item }
-      } catch let problem as Problem where problem.isUnimplemented {
-        return false
-      }
+      for item in try await send(request, batch).items { items[item.job] = item }
     }
     for (index, plan) in plans.enumerated() {
       guard let item = items[plan.job.name] else { continue }
-      // Release 0.1.0 ignores unknown fields instead of rejecting them.
-      let lacksSchedules =
-        item.change == .created && item.changedFields.count < plan.statedSchedules.count
-      if item.before != nil || lacksSchedules { return false }
       if let placed = item.after { plans[index].useDefaults(of: placed) }
       plans[index].add(Set(item.changedFields), owner: template.owner)
     }
-    pruned = items.values.compactMap(\.before).sorted { $0.name < $1.name }
+    pruned = items.values.filter { $0.change == .deleted }.compactMap(\.before).sorted {
+      $0.name < $1.name
+    }
+    changedBatches = try Self.batches(plans.filter(\.hasChanges))
     if changedBatches.count > 1 {
       Terminal.warn([
         """
@@ -65,7 +75,6 @@ struct JobSetApplier {
         """
       ])
     }
-    return true
   }
 
   /// - Parameter done: Called with each change after it has been made.
@@ -77,8 +86,6 @@ struct JobSetApplier {
       batch.flatMap(\.changes).forEach(done)
     }
   }
-
-  private var changedBatches: [[JobPlan]] { Self.batches(plans.filter(\.hasChanges)) ?? [] }
 
   /// Whether the cluster has to see a job that looks unchanged.
   private func mayChange(_ plan: JobPlan) -> Bool {

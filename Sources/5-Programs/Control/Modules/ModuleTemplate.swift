@@ -33,7 +33,6 @@ struct ModuleTemplate {
     {
       "name": "\(name)",
       "version": "0.1.0",
-      "edition": 2027,
       "capabilities": {
         "jobs": {
           "handlers": [

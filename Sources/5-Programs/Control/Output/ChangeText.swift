@@ -13,8 +13,8 @@ enum ChangeText {
     }
   }
 
-  /// Returns the lines for a failed execution, or none if the job has never succeeded or the cluster's
-  /// release cannot compare executions.
+  /// Returns the lines for a failed execution, or none if the job has never succeeded or the
+  /// comparison fails.
   static func sinceLastSuccess(of execution: Execution, on cluster: Cluster) async -> [String] {
     guard cluster.output == .table || cluster.output == .wide,
       execution.state == .failed || execution.state == .timeout,

@@ -12,12 +12,6 @@ struct DoctorReport {
     switch result {
     case .success(let findings): for finding in findings { add(finding) }
     case .failure(let problem) where problem.status == .notPermitted: throw problem
-    case .failure(let problem) where problem.isUnimplemented:
-      add(
-        DiagnoseResponse(
-          node: node, check: "doctor", verdict: .warning,
-          finding: "the node's release is too old to check its own machine",
-          remedy: "upgrade the node"))
     case .failure(let problem):
       add(
         DiagnoseResponse(
@@ -38,23 +32,21 @@ struct DoctorReport {
         remedy: isLed ? "" : "run 'clusterctl status' to see whether enough voters are up"))
   }
 
-  /// Adds a warning for nodes before release 0.4.0, which do not check jobs and so must not report
-  /// "all good".
-  mutating func addJobsIfMissing() {
-    guard all.contains(where: { $0.check == "version" }),
-      !all.contains(where: { $0.check == "jobs" })
-    else { return }
+  /// Adds a warning about the jobs whose behaviour the last upgrade has changed.
+  mutating func addJobsChangedByUpgrade(_ jobs: [Job]) {
+    guard !jobs.isEmpty else { return }
     add(
       DiagnoseResponse(
-        check: "jobs", verdict: .warning,
-        finding: "the nodes' release does not check jobs, hosts, consumers or tokens",
-        remedy: "upgrade the nodes; until then, 'clusterctl job list --failing' lists failing jobs")
-    )
+        check: "upgrade", verdict: .warning,
+        finding: "the upgrade has changed what these jobs do: \(JobFolder.list(jobs.map(\.name)))",
+        remedy: """
+          read each job's warning with 'clusterctl job get JOB'; the job's next edit clears the warning
+          """))
   }
 
   /// Adds a warning about the hosts that an import has found missing, but has not removed.
   mutating func addDepartedHosts(among hosts: [Host]) {
-    let names = hosts.compactMap(\.entry).filter(\.hasLeft).map { "\($0.host) (\($0.source))" }
+    let names = hosts.compactMap(\.definition).filter(\.hasLeft).map { "\($0.host) (\($0.source))" }
     guard !names.isEmpty else { return }
     add(
       DiagnoseResponse(

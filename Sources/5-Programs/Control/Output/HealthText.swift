@@ -18,7 +18,7 @@ enum HealthText {
     (.failingLogBucket, "failing", "failing log bucket"),
   ]
 
-  /// Returns a dash if the node's release does not report health.
+  /// Returns a dash if the job's health is not known.
   static func state(_ health: JobHealth?) -> String {
     health.flatMap { $0.state == .unspecified ? nil : $0.state.protoName }?.lowercased() ?? "–"
   }
@@ -32,11 +32,8 @@ enum HealthText {
 
   /// Returns the alert lines of `status`: the counts, followed by the first alerts of each kind.
   static func lines(_ status: ClusterStatus) -> [String] {
-    guard !status.alertCounts.isEmpty else {
-      // A node that belongs to no cluster has nothing to report.
-      return status.machineVersion == 0
-        ? [] : ["ALERTS  unknown: \(status.node) runs an older release, which does not report them"]
-    }
+    // A node that belongs to no cluster has nothing to report.
+    guard !status.alertCounts.isEmpty else { return [] }
     func count(_ name: String?) -> UInt64 {
       status.alertCounts.first { $0.name == name }?.count ?? 0
     }

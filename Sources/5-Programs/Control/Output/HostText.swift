@@ -41,7 +41,7 @@ enum HostText {
   static func lines(_ host: Host) -> [String] {
     let now = TimeText.now()
     func moment(_ time: Instant?) -> String { time.map { TimeText.moment($0, now: now) } ?? "" }
-    let connection = host.entry?.connection ?? HostConnection()
+    let connection = host.definition?.connection ?? HostConnection()
     let isUnused = host.connection == nil && host.definition != nil
     let fields = FieldLine.all([
       "state": state(of: host, now: now), "workers": host.workers.joined(separator: ", "),

@@ -26,13 +26,12 @@ struct ReleaseCommand: ClusterCommand {
   @OptionGroup var global: GlobalOptions
   @OptionGroup var confirmation: Confirmation
   @Option(
-    name: .runMissed,
     help: ArgumentHelp(
       """
       Which missed runs to start: nothing, latest or each. Overrides the catch-up policy of every \
       schedule.
       """, valueName: "policy"))
-  var makeUp: String?
+  var runMissed: String?
   @Option(
     help: ArgumentHelp(
       "When the old cluster stopped, such as 14:05 or 2h (ago). Runs scheduled until then are skipped.",
@@ -43,7 +42,7 @@ struct ReleaseCommand: ClusterCommand {
 
   func run(on cluster: Cluster) async throws {
     var request = ReleaseRequest(validateOnly: dryRun, rerunRunning: true)
-    if let makeUp { request.makeUp = try ChoiceText.read(makeUp, "catch-up policy") }
+    if let runMissed { request.makeUp = try ChoiceText.read(runMissed, "catch-up policy") }
     request.lossTime = try lostAt.map { try MomentText.local(.past).read($0, "--lost-at").local }
     if !dryRun {
       try confirmation.ask("let the cluster start its scheduled runs and waiting executions")

@@ -38,7 +38,9 @@ enum UsageError {
     "--follow --watch --wait", "--since --from", "--command --cmd --exec",
     "--directory --cwd --workdir", "--retries --max-retries --retry --attempts",
     "--notify --email --mail", "--output --format --json", "--state --status --health",
-    "--env --environment -e", "--payload --data --args",
+    "--env --environment -e", "--payload --data --args", "--run-missed --make-up",
+    "--keep-for-consumers --consumers-win --no-consumers-win", "--max-reentries --reenter",
+    "--failed --failed-only",
   ].map { $0.split(separator: " ").map(String.init) }
 
   /// - Parameter parserText: ArgumentParser's description, which is used unless a command or an option is
@@ -68,6 +70,9 @@ enum UsageError {
     guard let flag = flags.first(where: { !names.contains($0) }) else {
       return Problem(
         parserText.prefix(1).lowercased() + parserText.dropFirst(), hint: help, status: .usage)
+    }
+    if let advice = RemovedNames.advice(forFlag: flag) {
+      return Problem("the option '\(flag)' has been removed", hint: advice, status: .usage)
     }
     return Problem(
       "unknown option '\(Table.cut(flag, to: 80))' for '\(path.fullName)'",
@@ -117,6 +122,9 @@ enum UsageError {
 
   private static func unknownCommand(_ word: String, in group: CommandPath) -> Problem {
     let typed = (group.words + [word]).joined(separator: " ")
+    if let advice = RemovedNames.advice(forCommand: typed) {
+      return Problem("the command '\(typed)' has been removed", hint: advice, status: .usage)
+    }
     let help = "see '\(group.fullName) --help'"
     // The word may be a subcommand whose group is missing, as in `get backup`.
     var candidates = group.children.compactMap { Synonyms.subcommand(word, of: $0) }.prefix(3)

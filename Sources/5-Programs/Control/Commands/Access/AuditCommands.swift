@@ -81,7 +81,7 @@ struct AuditList: WatchableCommand {
   /// Returns the people who have the address in `--who`, whose earlier events may show another address.
   private func principals(on cluster: Cluster) async -> [String] {
     guard let who, who.contains("@"), !who.contains(":") else { return [] }
-    // A cluster before release 0.5.0 cannot list people.
+    // The address itself is still searched for if the caller cannot list people.
     let people = (try? await cluster.people(matching: who)) ?? []
     return people.prefix(10).map(\.principal)
   }
@@ -169,8 +169,7 @@ struct AuditRetention: ClusterCommand {
       settings = try await cluster.read(Methods.SettingsService.getSettings, GetSettingsRequest())
     }
     guard let age = settings.auditAge.map(TimeText.duration) else {
-      throw Problem(
-        "the audit log is not available until all nodes have been upgraded", status: .unavailable)
+      throw Problem("the cluster did not report how long audit events are kept", status: .software)
     }
     Printer(format: cluster.output).object(Settings(auditAge: settings.auditAge), name: age) {
       ["audit events are kept for \(age)"]

@@ -48,7 +48,7 @@ enum ConsumerOptions: FlagTable {
       With --job: how many times the job may run again for events that its own run caused, directly or \
       indirectly.
       """
-    ).alsoNamed("reenter"),
+    ),
     FlagRow(
       "lagging_after", "lagging-after",
       "Report the consumer as lagging when a pending event is older than this. Default: 10m."),

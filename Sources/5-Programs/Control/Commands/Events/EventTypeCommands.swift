@@ -34,7 +34,7 @@ enum EventTypeOptions: FlagTable {
     FlagRow(
       "consumers_win", "keep-for-consumers",
       "Keep events beyond the retention limits while a consumer still needs them."
-    ).alsoNamed("consumers-win"),
+    ),
     FlagRow(
       "hard_cap_bytes", "hard-cap",
       """

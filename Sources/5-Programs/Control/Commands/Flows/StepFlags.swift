@@ -10,8 +10,7 @@ enum StepFlags {
     \(FlowStep.optionForms). Can be repeated.
     """
 
-  /// Parses the values of a flag. As in release 0.5.0, `undoes=all` names the step `all` if the flow
-  /// has one.
+  /// Parses the values of a flag. `undoes=all` names the step `all` if the flow has one.
   static func steps(_ texts: [String], for flag: String = "--step", beside others: [FlowStep] = [])
     throws -> [FlowStep]
   {

@@ -15,7 +15,7 @@ struct HostApplier: ParsableArguments {
   }
 
   static func definitions(of hosts: [Host]) -> [String: AddHostRequest] {
-    hosts.reduce(into: [:]) { all, host in all[host.name] = host.entry }
+    hosts.reduce(into: [:]) { all, host in all[host.name] = host.definition }
   }
 
   func apply(
@@ -110,12 +110,5 @@ struct HostApplier: ParsableArguments {
       "\(errors.count) of \(count) did not pass", excerpt: errors,
       hint: "the settings are stored; 'clusterctl host update NAME' changes them and tests again",
       status: .failed)
-  }
-}
-
-extension Host {
-  /// The labels and the connection of an added host. Release 0.5.0 does not return `definition`.
-  var entry: AddHostRequest? {
-    definition ?? connection.map { AddHostRequest(host: name, labels: labels, connection: $0) }
   }
 }

@@ -74,18 +74,7 @@ struct HostImport: ClusterCommand {
       try confirmation.ask("remove most hosts of the source '\(plan.source)'")
     }
     let away = Set(listed.filter { $0.connection != nil && $0.state == .away }.map(\.name))
-    var hosts = plan.hosts
-    let taken = Set(listed.filter { $0.connection == nil }.map(\.name)).intersection(
-      inventory.names)
-    if !taken.isEmpty {
-      let status: ClusterStatus = try await cluster.read(
-        Methods.ClusterService.getStatus, GetStatusRequest())
-      if status.machineVersion < 12 {
-        let note = "skipped until the cluster is upgraded, because the host has a worker"
-        Terminal.warn(["\(JobFolder.list(taken.sorted())): \(note)"])
-        hosts.removeAll { taken.contains($0.host) }
-      }
-    }
+    let hosts = plan.hosts
     var done = try await applier.store(
       hosts, over: stored, retesting: away, skipsRefused: true, on: cluster)
     // If no host was accepted, a flag is probably wrong, and a renamed host would be lost.

@@ -25,7 +25,7 @@ struct ExecutionRequeue: ClusterCommand {
   @OptionGroup var targets: ExecutionTargets
   @OptionGroup var options: OperationOptions
   @Flag(
-    name: [.customLong("failed"), .long],
+    name: .customLong("failed"),
     help: "Requeue only the executions that failed or have failed parts.")
   var failedOnly = false
   @Flag(
@@ -183,7 +183,6 @@ struct ExecutionRequeue: ClusterCommand {
       }
       filter = FilterText.all([filter, "state != COMPLETED"])
     }
-    // Releases before 0.6.0 do not know this field.
     if !includeDismissed, targets.flags.filter?.contains(/\bdismissed\s*[=:]/) != true,
       let count = await count("dismissed = true"), count.total > 0
     {

@@ -63,8 +63,7 @@ struct ExecutionSelection: ParsableArguments {
   /// The selected jobs. A list ignores an empty `--job`.
   private var jobs: [String] { ChoiceText.split(job).filter { !$0.isEmpty } }
 
-  /// Returns the request for a list. A single job or state goes in its own field, which nodes of
-  /// every release support.
+  /// Returns the request for a list. A single job or state goes in its own field.
   func listRequest(now: Instant, on cluster: Cluster) async throws -> ListExecutionsRequest {
     var (request, states) = (ListExecutionsRequest(), try states())
     if states.count == 1 { request.state = states.removeFirst() }

@@ -44,15 +44,6 @@ struct ModuleApply: ClusterCommand {
     if let notice = folder.omissionNotice { Terminal.printError(notice) }
     do {
       try await apply(folder, on: cluster)
-    } catch let problem as Problem
-      where folder.functions != nil && problem.code.hasPrefix("UNIMPLEMENTED")
-    {
-      throw Problem(
-        "this module has function handlers, which require release 0.3.0 or later on all nodes",
-        hint:
-          "finish the upgrade; 'clusterctl doctor' shows which nodes still run an older release",
-        code: problem.code,
-        status: problem.status)
     } catch var problem as Problem {
       problem.message = folder.file.prefix(forField: problem.field) + problem.message
       throw problem
@@ -125,13 +116,7 @@ struct ModuleApply: ClusterCommand {
   ) async throws -> ApplyModuleResponse {
     var request = request
     request.validateOnly = true
-    do {
-      return try await cluster.write(Methods.ModuleService.applyModule, request)
-    } catch let problem as Problem where problem.code.hasSuffix("BUNDLE_UNKNOWN") {
-      // Up to machine version 2, a dry run that names a bundle requires the bundle to be uploaded.
-      request.bundle = ""
-      return try await cluster.write(Methods.ModuleService.applyModule, request)
-    }
+    return try await cluster.write(Methods.ModuleService.applyModule, request)
   }
 
   private func lines(

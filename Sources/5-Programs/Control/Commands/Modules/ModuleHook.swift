@@ -91,11 +91,7 @@ struct ModuleHook: ClusterCommand {
       try scheme().sign(
         request.payload, &signed, secret: SecretInput.read(signWith), now: TimeText.now())
       metadata[HookHeaders.metadataKey] = signed.metadata
-      // Release 0.3.0 reads the signature only from this key.
-      metadata[HookSignature.metadataKey] =
-        HookSignature(header: signatureHeader, value: signed[signatureHeader] ?? "").map {
-          HookSignature.metadata([$0])
-        } ?? HookSignature.inHeaders
+      metadata[HookSignature.metadataKey] = HookSignature.inHeaders
     } else if signatureScheme != "hmac" || timestampHeader != nil {
       throw Problem(
         "--signature-scheme and --timestamp-header have no effect without --sign-with",

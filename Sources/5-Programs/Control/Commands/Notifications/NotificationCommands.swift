@@ -10,7 +10,7 @@ struct NotificationCommand: AsyncParsableCommand {
       NotificationList.self, NotificationSetup.self, NotificationChannelCommand.self,
       NotificationTest.self,
       NotificationRetry.self, NotificationDiscard.self,
-    ], defaultSubcommand: NotificationList.self, aliases: ["notifications", "notice", "notices"])
+    ], defaultSubcommand: NotificationList.self, aliases: ["notifications"])
 }
 
 struct NotificationList: WatchableCommand {

@@ -3,7 +3,7 @@ internal import Messages
 /// An execution with its payload and its plan, which together are what an approver decides on.
 struct ApprovalReview {
   let execution: Execution
-  /// Nil if the execution is not waiting for approval, or if the cluster's release has no plans.
+  /// Nil if the execution is not waiting for approval.
   let plan: RunPlan?
   private let details: PlanDetails
 

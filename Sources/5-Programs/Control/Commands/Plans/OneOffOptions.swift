@@ -18,11 +18,7 @@ struct OneOffOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp("An environment variable. Can be repeated.", valueName: "key=value"))
   var env: [String] = []
-  @Option(
-    help: ArgumentHelp(
-      "The edition whose defaults apply. Default: $CARILLON_EDITION, or none.",
-      valueName: "2027|none"))
-  var edition: String?
+  @OptionGroup var edition: EditionOption
   @Flag(help: "The command reboots its host. Succeed when the host is back with a new boot ID.")
   var expectReboot = false
   @Flag(help: "Print the execution's ID and exit, instead of waiting for the output.")
@@ -45,7 +41,7 @@ struct OneOffOptions: ParsableArguments {
   func checkUnused() throws(Problem) {
     let flags = [
       ("user", !user.isEmpty), ("directory", !directory.isEmpty), ("env", !env.isEmpty),
-      ("edition", edition != nil), ("expect-reboot", expectReboot), ("no-wait", noWait),
+      ("edition", edition.stated != nil), ("expect-reboot", expectReboot), ("no-wait", noWait),
     ]
     guard let flag = flags.first(where: \.1)?.0 else { return }
     let setter = flag == "env" ? "--set-env" : "--" + flag
@@ -86,28 +82,18 @@ struct OneOffOptions: ParsableArguments {
       throw Problem("--wait and --no-wait cannot be used together", status: .usage)
     }
     let fields: EnqueueRequest = try await given.message([:])
-    let edition =
-      try edition.map { try Edition(parsing: $0, of: "--edition") } ?? .fromEnvironment()
     return RunCommandRequest(
       command: Self.commandLine(words), placement: fields.placement, target: fields.target,
       user: user, directory: directory,
       environment: try env.map { try Label(flag: $0, of: "--env") },
       timeout: fields.timeouts?.attempt, queue: fields.queue, priority: fields.priority,
-      labels: fields.labels, validateOnly: shared.dryRun, edition: edition.rawValue,
+      labels: fields.labels, validateOnly: shared.dryRun, edition: edition.stated ?? 0,
       expectReboot: expectReboot)
   }
 
   func run(with shared: ExecutionRun, on cluster: Cluster) async throws {
     let request = try await request(with: shared)
-    let made: Execution
-    do {
-      made = try await cluster.write(Methods.ExecutionService.runCommand, request)
-    } catch var problem as Problem
-      where problem.code.hasPrefix("UNIMPLEMENTED") && request.edition == 0
-    {
-      problem.hint = "one-off commands require release 0.4.0 or later on every node"
-      throw problem
-    }
+    let made: Execution = try await cluster.write(Methods.ExecutionService.runCommand, request)
     guard shared.dryRun else {
       return try await shared.report(made, waits: !noWait, on: cluster)
     }

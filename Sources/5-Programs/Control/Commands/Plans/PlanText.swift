@@ -82,12 +82,10 @@ enum PlanText {
 }
 
 extension Cluster {
-  /// Returns nil if the cluster's release has no run plans.
+  /// Returns nil if the caller may not see the plan.
   func plan(_ method: Messages.Method, _ request: some WireMessage) async throws -> RunPlan? {
     do {
       return try await read(method, request) as RunPlan
-    } catch let problem as Problem where problem.code.hasPrefix("UNIMPLEMENTED") {
-      return nil
     } catch let problem as Problem
       where problem.status == .notPermitted && method == Methods.ExecutionService.previewRun
     {

@@ -127,7 +127,7 @@ extension Cluster {
       let current = try await owners(ofHost: host)
       Terminal.printError("note: " + HostText.users(of: host, current))
     } catch {
-      // The command has done its work, and a cluster of an earlier release cannot list teams.
+      // The command has done its work, so it must not fail because of a note.
     }
   }
 

@@ -52,15 +52,14 @@ struct HostList: ListCommand {
   }
 
   static func read(
-    _ filter: String, limit: Int = Listing<Host>.maximum, timeout: TimeSpan? = nil,
-    on cluster: Cluster
+    _ filter: String, limit: Int = Listing<Host>.maximum, on cluster: Cluster
   )
     async throws -> Listing<Host>
   {
     try await Listing<Host>(limit: limit, filter: filter) { size, token in
       let page: ListHostsResponse = try await cluster.read(
         Methods.HostService.listHosts,
-        ListHostsRequest(pageSize: size, pageToken: token, filter: filter), timeout: timeout)
+        ListHostsRequest(pageSize: size, pageToken: token, filter: filter))
       return (page.hosts, page.nextPageToken)
     }
   }
@@ -69,13 +68,7 @@ struct HostList: ListCommand {
   /// sessions, so they get no lines.
   static func absentLines(on cluster: Cluster) async throws -> [String] {
     guard cluster.output == .table || cluster.output == .wide else { return [] }
-    let absent: Listing<Host>
-    do {
-      absent = try await read("state = AWAY", limit: 50, on: cluster)
-    } catch let problem as Problem where problem.code.hasPrefix("UNIMPLEMENTED") {
-      // Nodes of earlier releases do not track hosts.
-      return []
-    }
+    let absent = try await read("state = AWAY", limit: 50, on: cluster)
     guard !absent.items.isEmpty else { return [] }
     let now = TimeText.now()
     let lines = absent.items.map { "host \($0.name) is \(HostText.state(of: $0, now: now))" }

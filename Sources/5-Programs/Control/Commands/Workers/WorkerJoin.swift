@@ -149,14 +149,10 @@ struct WorkerJoin: ClusterCommand {
   }
 
   static func note(aboutSSHHost host: Host) -> String {
-    let labels =
-      host.definition == nil
-      ? "replaces its labels until the cluster is upgraded, so repeat them with --label"
-      : "keeps its labels"
-    return """
-      note: \(host.name) is an SSH host. Its worker \(labels). Allow the SSH account and the users \
-      of its jobs with --user, or else its commands will run as the worker's own user
-      """
+    """
+    note: \(host.name) is an SSH host. Its worker keeps its labels. Allow the SSH account and the users \
+    of its jobs with --user, or else its commands will run as the worker's own user
+    """
   }
 
   private func addresses(_ cluster: Cluster) async throws -> [Address] {

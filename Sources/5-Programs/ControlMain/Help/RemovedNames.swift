@@ -1,0 +1,20 @@
+internal import Control
+
+/// What to use instead of the commands and flags that the previous release had.
+enum RemovedNames {
+  private static let replacements = [
+    "job upgrade": "every job has the same defaults, so no job needs an upgrade",
+    "notice": "use 'clusterctl notification'", "notices": "use 'clusterctl notification'",
+    "execution refuse": "use 'clusterctl execution reject'",
+    "--cpu-permille": "use --cpu, which takes cores, such as 0.5",
+  ]
+
+  static func advice(forCommand words: String) -> String? { replacements[words] }
+
+  /// - Parameter flag: A flag with its dashes, which may be a `--no-` or `--unset-` form.
+  static func advice(forFlag flag: String) -> String? {
+    let names = ["--", "--no-", "--unset-"].filter { flag.hasPrefix($0) }
+      .map { String(flag.dropFirst($0.count)) }
+    return replacements[flag] ?? names.compactMap(FlagNames.replacement(forDeleted:)).first
+  }
+}
