@@ -25,6 +25,7 @@ from machine import (
     until,
     with_package_file,
 )
+from previous import previous_release
 
 # The arguments are the part's name and its duration.
 PART = """#!/bin/sh
@@ -43,16 +44,14 @@ KEY = "etc/carillon/keys"
 CERTIFICATES, SETTINGS, USE = manual("Three machines")
 
 
-def previous_release():
+def machine_of_previous_release():
     """Returns a package with the programs of the previous release, and the files of a machine that has it."""
-    kits = REPOSITORY / "tools/kits"
-    kit = run(kits, "--earlier").split()[-1]
-    programs = run(kits, "--programs", kit, cwd=REPOSITORY).split()[-1]
+    programs = previous_release()
     folder = WORK / "release"
     folder.mkdir()
     # A package must contain failover, which this test never runs and a release's programs lack.
     for name in "clusterd", "clusterctl", "failover":
-        (folder / name).symlink_to(REPOSITORY / programs / name.replace("failover", "clusterctl"))
+        (folder / name).symlink_to(programs / name.replace("failover", "clusterctl"))
     flags = "--out", folder, "--bin", folder, "--only", "deb", "--compression", "none"
     run(REPOSITORY / "tools/package", *flags)
     machine = with_package_file(Machine("release", [BARE_ROOT]))
@@ -252,8 +251,7 @@ class Story(unittest.TestCase):
         self.recover_and_restore()
 
     def test_a_cluster_that_begins_with_the_previous_release(self):
-        """Its nodes cannot change their addresses, so it begins with three machines."""
-        self.layers = previous_release()
+        self.layers = machine_of_previous_release()
         self.three_machines()
         self.five_machines()
         self.upgrade(DEB)

@@ -6,7 +6,7 @@ import Testing
 import Units
 
 /// A release is pinned by its recorded logs and its kit. Without them, a later change could alter
-/// its machine version, or break its users' programs, and still pass every test.
+/// its machine version, or fail to open its users' data, and still pass every test.
 @Suite struct PinnedReleaseTests {
   /// What the repository says about its releases.
   struct Pins {

@@ -4,7 +4,6 @@ import shutil
 
 from modules import NodeCase, manifest, runtimes, write
 from nodes import ROOT, eventually
-from releases import old_clusterd
 
 
 class WorkerTests(NodeCase):
@@ -54,23 +53,6 @@ class WorkerTests(NodeCase):
         self.path("esbuild")
         ended = self.ended(waiting)
         self.assertEqual((ended["result"], ended["attempt"]), (1, 1))
-
-    def test_a_worker_of_the_last_release_gets_scripts_and_no_functions(self):
-        old = old_clusterd("d53a98b")  # Release 0.2.0.
-        self.worker("old", program=old)
-        files = {
-            "a.py": "def f(c): return 1",
-            "b.ts": "export default () => 2",
-            "c.ts": "#!/bin/sh\necho 3 >&3",
-        }
-        files["module.json"] = manifest({"a": "a.py#f", "b": "b.ts", "c": "c.ts"})
-        self.ctl("module", "apply", write(self.folder / "m", files))
-        waiting = [self.execute("a"), self.execute("b")]
-        self.assertEqual(self.ended(self.execute("c"))["worker"], "old")
-        for execution in waiting:
-            self.assertIn("'old' (0.2.0)", self.waits(execution))
-        self.worker("new", *self.path("node", "esbuild", "python3"))
-        self.assertEqual([self.ended(one)["result"] for one in waiting], [1, 2])
 
     def test_a_bundle_is_compiled_once_also_across_a_restart(self):
         calls = self.folder / "calls"

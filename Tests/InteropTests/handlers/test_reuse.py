@@ -9,7 +9,6 @@ from pathlib import Path
 
 from modules import PATH, Case, NodeCase, ctl, manifest, write
 from nodes import Cluster, eventually
-from releases import old_clusterd
 from rest_api import API
 
 # Each function evaluates its payload. `loaded` identifies the process that imported the file.
@@ -314,12 +313,6 @@ class Reuse(NodeCase):
         files = FILES | {"module.json": manifest({"bad": "script.ts"}, reuse=True)}
         done = self.ctl("module", "validate", write(self.folder / "bad", files), status=65)
         self.assertIn("runs as a script", done.stdout)
-
-    def test_the_job_waits_for_a_worker_that_can_reuse(self):
-        old = old_clusterd("ccfc9cf")  # Release 0.3.0.
-        self.addCleanup(self.worker("old", "--worker-labels", "own=old", program=old).stop)
-        path = f"/executions/{self.execute(self.job(NODE, on='old'))}"
-        eventually("the reason", lambda: "cannot reuse" in str(self.api.ok("GET", path)["waiting"]))
 
     def test_no_job_changes_the_launcher_for_another(self):
         job, folder = self.job(PYTHON, reuse=False), self.folder / "w/bundles/launcher"

@@ -14,15 +14,12 @@ from link import spawn
 from load import Failure
 from main import Parser, positive
 from nodes import ROOT, Terminated, interrupt_on_signals
+from previous import ADVICE, VARIABLE, previous_release
 from report import Report
 
 import unattended
 
 from .accounts import Accounts
-
-
-def kits(*arguments: str) -> list[str]:
-    return subprocess.check_output([ROOT / "tools/kits", *arguments], text=True).splitlines()
 
 
 def package(source: Path, work: Path) -> Path:
@@ -39,8 +36,7 @@ def package(source: Path, work: Path) -> Path:
 def soak(options: argparse.Namespace, folder: Path, report: Report, cleanup: ExitStack) -> None:
     work = Path(tempfile.mkdtemp(dir=folder))
     cleanup.callback(subprocess.call, ["rm", "-rf", "--one-file-system", str(work)])
-    kit = Path(kits("--earlier")[-1])
-    old = package(options.old or Path(kits("--programs", str(kit))[0]), work)
+    old = package(options.old or previous_release(), work)
     new = package(options.bin, work)
     root = os.environ.setdefault("CARILLON_TEST_ROOT", str(ROOT / ".build/bare-root"))
     subprocess.run([ROOT / "Tests/PackageTests/bare-root", root, "systemd"], check=True)
@@ -58,7 +54,7 @@ def soak(options: argparse.Namespace, folder: Path, report: Report, cleanup: Exi
 
     site, random, seconds = machines.Site(folder, cleanup), Random(options.seed), options.seconds
     site.found()
-    start = jobs.before_upgrade(site, seconds, kit)
+    start = jobs.before_upgrade(site, seconds)
     spawn(sample)
     time.sleep(max(0, start - time.time()))
     faults.inject(site, random, [*faults.CLEAN, *faults.DROPS], start + seconds / 8)
@@ -76,7 +72,11 @@ def soak(options: argparse.Namespace, folder: Path, report: Report, cleanup: Exi
 def main() -> int:
     parser = Parser("tools/soak unattended", description=unattended.__doc__)
     add = parser.add_argument
-    add("--old", type=Path, help="the previous release's programs or package (default: its kit's)")
+    add(
+        "--old",
+        type=Path,
+        help=f"the previous release's programs or package (default: ${VARIABLE})",
+    )
     add("--bin", type=Path, help="the directory with the programs to upgrade to, or their package")
     add("--seconds", type=positive, default=7200, help="how long the schedules run (default 7200)")
     add("--seed", type=positive, default=int(time.time()), help="the seed of the faults")
@@ -86,6 +86,8 @@ def main() -> int:
     if not (folder := options.evidence):
         if not options.bin or options.seconds < 240:
             parser.error("--bin is required, and --seconds must be at least 240")
+        if not options.old and not os.environ.get(VARIABLE):
+            parser.error(f"pass --old, or {ADVICE}")
         options.dir.mkdir(parents=True, exist_ok=True)
         folder = Path(tempfile.mkdtemp(prefix="soak.", dir=options.dir)).resolve()
         report.say(f"seed {options.seed}; the evidence and the logs are kept in {folder}")

@@ -5,6 +5,8 @@ import shutil
 import time
 from pathlib import Path
 
+from nodes import ROOT
+
 from .machines import ADDRESSES, ENDPOINTS, HOSTS, UNITS, Site
 from .records import Plan, append
 
@@ -21,9 +23,9 @@ if ((${4:-0})); then note fail; exit 3; fi
 echo "due-$due"; note end
 """
 LISTENER = "DUE=$(grep -oP 'due-\\K[0-9]+') exec /srv/work listener run 1"
-FLOW = """--on role=app --step 'lock -- /srv/work flow lock 1' \
+FLOW = """--on role=app --may-move --step 'lock -- /srv/work flow lock 1' \
     --step 'change:lock -- /srv/work flow change 15 due%300==0' \
-    --step 'unlock when=always -- /srv/work flow unlock 1'"""
+    --step 'unlock when=always undoes=all -- /srv/work flow unlock 1'"""
 POLICIES = {
     "each": "--overlap allow --catch-up each",
     "default": "",
@@ -52,7 +54,7 @@ def create(
     append(site.folder, Plan(job, list(times), parts.split(), machines, policy))
 
 
-def before_upgrade(site: Site, seconds: int, kit: Path) -> int:
+def before_upgrade(site: Site, seconds: int) -> int:
     """Returns the time of the first runs."""
     for machine in site.machines.values():
         machine.write("/srv/work", WORK)
@@ -70,7 +72,8 @@ def before_upgrade(site: Site, seconds: int, kit: Path) -> int:
     host = site.machines["h2"]
     host.write("/srv/token", site.admin("cat token"))
     shutil.copy(Path(__file__).with_name("worker.py"), host.root / "srv")
-    shutil.unpack_archive(kit / "client/library.zip", host.root / "srv")
+    for package in "carillon", "carillon_handler":
+        shutil.copytree(ROOT / "proto/python" / package, host.root / "srv" / package)
     unit = f"Environment=CARILLON_ENDPOINTS={ENDPOINTS}\nExecStart=python3 /srv/worker.py"
     host.write("/etc/systemd/system/library.service", f"[Service]\nRestart=always\n{unit}\n")
     host.sh("systemctl add-wants multi-user.target library; systemctl start library")
