@@ -107,7 +107,6 @@ package struct JobPlan {
   /// The job to send. `enabled` is as the file has it.
   package private(set) var job: Job
   package private(set) var steps: [ScheduleStep] = []
-  package var statedJob: Job { job }
   /// The schedules to send with the job.
   package private(set) var statedSchedules: [Schedule] = []
 

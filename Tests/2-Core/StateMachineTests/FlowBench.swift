@@ -8,7 +8,10 @@ import Units
 /// without a command gets `true`.
 struct FlowBench {
   var node: SingleNode
-  var edition: UInt32? = 2027
+  /// Nil selects the jobs without an edition of machine version 12, which runs under way still have.
+  var edition: UInt32? = 2027 {
+    didSet { if edition == nil { node.machine.version = min(node.machine.version, 12) } }
+  }
   /// What each step writes, as `name=value` words. `ITEM` stands for the step's item.
   var outputs: [String: String] = [:]
   var results: [String: String] = [:]
@@ -108,6 +111,12 @@ struct FlowBench {
     return true
   }
 
+  /// Completes the attempts that hang.
+  mutating func release() {
+    for grant in held { node.complete(grant) }
+    (held, hanging) = ([], [])
+  }
+
   var hosts: String { attempts.map(\.host).joined(separator: " ") }
 
   func lease(_ step: String) throws -> Lease {
@@ -133,10 +142,10 @@ struct FlowBench {
       separator: " ")
   }
 
-  mutating func request(requeue id: RecordID, from: String = "", done: [String] = []) throws
-    -> CommandOutcome
-  {
-    var options = RequeueCommand.Options(isDryRun: false, keepsDefinition: false)
+  mutating func request(
+    requeue id: RecordID, from: String = "", done: [String] = [], keepsDefinition: Bool = false
+  ) throws -> CommandOutcome {
+    var options = RequeueCommand.Options(isDryRun: false, keepsDefinition: keepsDefinition)
     (options.fromStep, options.doneSteps, options.note) = (
       from, done, done.isEmpty ? "" : "false alarm"
     )
@@ -145,7 +154,10 @@ struct FlowBench {
       let found = RequeueCandidate(bytes[...])
     else { throw Failure.gone("execution", id) }
     options.origins = [.init(jobVersion: found.jobVersion, before: found.before)]
-    let body = RequeueCommand(sources: [found.source], options: options).encoded()
+    var body = RequeueCommand(sources: [found.source], options: options).encoded()
+    if keepsDefinition, case .success(let whole) = node.query(Query(.keptDefinitions, body)) {
+      body = whole
+    }
     return node.apply([Command(CommandHeader(.requeue, principal: "ann"), body: body)])[0]
   }
 

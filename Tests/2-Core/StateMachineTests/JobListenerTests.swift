@@ -94,22 +94,19 @@ import Units
   }
 
   @Test(arguments: [
-    (Job(), 3), (Job(edition: 2027), 1), (Job(includeParts: false), 1),
-    (Job(edition: 2027, includeParts: true), 3),
+    (Job(), 1), (Job(includeParts: false), 1), (Job(includeParts: true), 3),
   ])
   func hostsOfARunStartAListenerOnlyWithIncludeParts(keys: Job, runs: Int) throws {
     var listener = keys
     (listener.name, listener.handler) = ("after", "run")
     (listener.event, listener.filter) = ("execution.completed", "payload.job = fleet")
-    for job in [listener, listener.upgraded(to: .of2027), listener.upgraded(to: .none)] {
-      var node = SingleNode()
-      for host in ["web1", "web2"] { _ = node.join(host) }
-      #expect(node.job("fleet") { $0.target = Target(mode: .all) }.isSuccess)
-      #expect(node.send(.createJob, CreateJobRequest(job: job)).isSuccess)
-      _ = node.enqueue("fleet")
-      #expect(try node.runRound() == ["web1", "web2"])
-      #expect(try node.runRound() == Array(repeating: "after", count: runs))
-    }
+    var node = SingleNode()
+    for host in ["web1", "web2"] { _ = node.join(host) }
+    #expect(node.job("fleet") { $0.target = Target(mode: .all) }.isSuccess)
+    #expect(node.send(.createJob, CreateJobRequest(job: listener)).isSuccess)
+    _ = node.enqueue("fleet")
+    #expect(try node.runRound() == ["web1", "web2"])
+    #expect(try node.runRound() == Array(repeating: "after", count: runs))
   }
 
   /// A step's job has a parent too, but its execution is a whole run of that job.
@@ -123,16 +120,5 @@ import Units
     }
     _ = node.enqueue("outer")
     #expect(try [node.runRound(), node.runRound()] == [["inner"], ["after"]])
-  }
-
-  @Test(arguments: [
-    ("execution.completed", "", true), ("**", "payload.job = a", true), ("*.failed", "", true),
-    ("execution.*", "NOT payload.parent:* OR key = a", true),
-    ("execution.*", "payload.parent:*", true),
-    ("execution.*", "key = a AND NOT payload.parent:*", false), ("**", "NOT payload.part:*", false),
-    ("execution.approved", "", false), ("vm.*", "", false), ("", "", false),
-  ])
-  func listenerKnowsWhetherItSelectsParts(event: String, filter: String, selects: Bool) {
-    #expect(Job(event: event, filter: filter).selectsEventsOfParts == selects)
   }
 }

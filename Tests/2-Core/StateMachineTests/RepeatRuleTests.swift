@@ -254,7 +254,7 @@ import Units
   @Test(arguments: [(true, "lock pay ship unlock"), (false, "lock ship unlock")])
   mutating func aStepCanDecideWhetherItRepeatsOnChange(repeats: Bool, steps: String) throws {
     try bench.define("f", ["lock", "pay:lock", "ship:pay", "unlock when=always undoes=lock"]) {
-      ($0.repeatOnChange, $0.steps[1].repeatOnChange) = (!repeats, repeats)
+      $0.steps[1].repeatOnChange = repeats
     }
     (bench.outputs, bench.failing) = (["lock": "token=1"], ["ship"])
     let id = try bench.start()
@@ -264,10 +264,11 @@ import Units
     #expect(try bench.run() == steps)
   }
 
-  @Test(arguments: [("flow", 1), ("commands", 3)])
-  mutating func retryScopeSelectsWhatIsRetried(scope: String, attempts: Int) throws {
+  @Test(arguments: [(2027, 1), (nil, 3)] as [(UInt32?, Int)])
+  mutating func retriesApplyToASubFlowAsAWhole(edition: UInt32?, attempts: Int) throws {
+    bench.edition = edition
     try bench.define("sub", ["one"])
-    try bench.define("f", ["x=sub retries=2 retry-scope=\(scope)"])
+    try bench.define("f", ["x=sub retries=2"])
     _ = try bench.start()
     try bench.run()
     #expect(try bench.lease("one").maxAttempts == attempts)

@@ -123,6 +123,10 @@ extension SingleNode {
       return step
     }
     change(&job)
+    for index in job.steps.indices
+    where job.steps[index].lacksUndoes && machine.version.follows(.oneSetOfDefaults) {
+      job.steps[index].undoesAll = true
+    }
     return send(.createJob, CreateJobRequest(job: job))
   }
 

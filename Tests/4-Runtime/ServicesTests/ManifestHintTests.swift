@@ -13,23 +13,12 @@ import Units
     (#""steps": [{"name": "a", "depends_on": []}]"#, "unknown key: did you mean needs?"),
     (#""notify": {"too": []}"#, "unknown key: did you mean to?"),
     (#""xyzzy": 1"#, "unknown key: the manual lists the valid keys in reference/job-fields.md"),
+    (#""steps": [{"undoesAll": true}]"#, "'undoesAll' was removed. Write `undoes: all` instead."),
     (#""isolation": "jail""#, "invalid value: use one of host, sandbox"),
   ])
   func unknownKeySuggestsTheNearest(keys: String, sentence: String) {
     let job = #"{"name": "j", "command": "x", \#(keys)}"#
     let manifest = #"{"name": "m", "capabilities": {"jobs": {"handlers": [\#(job)]}}}"#
     #expect(ManifestCheck(Bytes(manifest.utf8)).refusals.first?.sentence == sentence)
-  }
-
-  @Test(arguments: [
-    (Job(), true), (Job(edition: 2027), false), (Job(includeParts: true), false),
-    (Job(filter: "NOT payload.parent:*"), false),
-  ])
-  func listenerThatEachHostStartsGetsAWarning(keys: Job, warns: Bool) {
-    var job = keys
-    (job.handler, job.event) = ("run", "execution.completed")
-    var search = DefinitionWarnings(stored: [:], defined: [job])
-    #expect(DefinitionWarnings.mayApply(to: job))
-    #expect(search.warnings(about: job).map(\.subjects) == (warns ? [["includeParts"]] : []))
   }
 }

@@ -219,12 +219,12 @@ import Units
 
   /// The job `use` requires the parameter `env`. Each row has a flow's steps and the payload of a run.
   @Test(arguments: [
-    (["use"], "{}", false), (["a -- true", "use:a"], "{}", false),
+    (["use"], "{}", false),
     (["writer", "use"], "{}", false),
     (["a -- x >$CARILLON_OUTPUT", "use:a"], "{}", true), (["writer", "use:writer"], "{}", true),
     (["writer", "use:writer"], #"{"env":1}"#, false), (["writer", "inner:writer"], "{}", true),
-    (["2027", "a -- ./script", "use:a"], "{}", true),
-    (["2027", "a -- ./script", "use"], "{}", false),
+    (["a -- ./script", "use:a"], "{}", true),
+    (["a -- ./script", "use"], "{}", false),
     (["a -- ./script", "use:a input.env=outputs.a.x"], #"{"env":1}"#, true),
     (["a=use input.env=payload.x", "b=use"], "{}", false),
     (["use for-each=/payload/l input.env=item"], #"{"l":["a"]}"#, true),
@@ -243,7 +243,7 @@ import Units
       "inner": .init(nil, Job(steps: [FlowStep(name: "use")])),
       "writer": .init(nil, Job(command: "x >$CARILLON_OUTPUT")),
     ]
-    let flow = Job(steps: try steps.map { try FlowStep(parsing: $0) }, edition: UInt32(steps[0]))
+    let flow = Job(steps: try steps.map { try FlowStep(parsing: $0) })
     let run = Payload(bytes: Bytes(payload.utf8), contentType: "")
     let pairs = PayloadRule.rules(through: .init(nil, flow)) { jobs[$0] }.map { ($0, run) }
     #expect(!pairs.isEmpty && (PayloadRule.finalRefusal(of: pairs) == nil) == isValid)

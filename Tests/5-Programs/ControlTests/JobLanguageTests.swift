@@ -77,7 +77,7 @@ import YAML
     let file = try FileObject.documents(file: isYAML ? "j.yaml" : "j.json", text: Bytes(job.utf8))
     var wanted = try WantedJob(file[0])
     wanted.job.module = "m"
-    let stated = try JobValidation.definition(JobPlan(wanted, in: StoredJobs()).statedJob)
+    let stated = try JobValidation.definition(JobPlan(wanted, in: StoredJobs()).job)
       .effectiveMessage
     let handler = try Manifest(parsing: manifest(of: job, isYAML: isYAML).json).handlers[0]
     var schedules = handler.schedules

@@ -36,15 +36,10 @@ import Testing
       ])
   }
 
-  @Test func aFlowWithoutAnEditionChangesOnlyByItsCorrections() {
-    let corrections: [GraphCorrection] = [
-      .noEmptyWorkspace, .inheritedPlacement, .outputFillsParameter, .returnedOutput,
-      .skippedBranch,
-      .joinAfterFailureStep, .interruptedRollback, .cleanupFirst,
-    ]
+  @Test func aMigratedFlowChangesOnlyIfItWarns() {
     expectSuccess(
       of: .release, seeds: [0, 2, 16, 22, 27, 30, 61],
-      reaching: Set(corrections.map(\.rawValue) + ["sameToTheEnd"]))
+      reaching: ["sameToTheEnd", "inheritValues", "strictOutputs", "cleanupScope"])
   }
 
   @Test(

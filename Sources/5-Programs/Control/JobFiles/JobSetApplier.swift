@@ -97,7 +97,7 @@ struct JobSetApplier {
   private func request(for batch: [JobPlan], pruning jobs: [Job]?) -> ApplyJobsRequest {
     var request = template
     (request.withSchedules, request.schedules) = (true, batch.flatMap(\.statedSchedules))
-    request.jobs = batch.map(\.statedJob)
+    request.jobs = batch.map(\.job)
     request.prune = template.prune && jobs?.isEmpty != true
     if request.prune { request.pruneOnly = jobs?.map(\.name) ?? [] }
     return request
@@ -115,7 +115,7 @@ struct JobSetApplier {
       // The cluster frees an old name only if the request also has the renamed job, changed or not.
       if let renamed = plans.first(where: { $0.job.name == problem.renamedTo }) {
         var both = request
-        both.jobs.append(renamed.statedJob)
+        both.jobs.append(renamed.job)
         both.schedules += renamed.statedSchedules
         return try await send(both, batch + [renamed])
       }

@@ -78,7 +78,7 @@ struct JobText {
     try plan.checkPayloads()
     // As in `job apply`, an unchanged job is not sent, so that it keeps its version in any case.
     guard plan.hasChanges || !plan.disabledAgainstFile.isEmpty else { return (plan, []) }
-    var request = ApplyJobsRequest(jobs: [plan.statedJob], validateOnly: isDryRun)
+    var request = ApplyJobsRequest(jobs: [plan.job], validateOnly: isDryRun)
     (request.withSchedules, request.schedules) = (true, plan.statedSchedules)
     if original == nil { request.jobs[0].edition = JobEditor.newEdition }
     request.expectedVersions = [original?.job.version ?? 0]
