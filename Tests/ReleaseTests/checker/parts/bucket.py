@@ -37,6 +37,11 @@ LOGIN = "kit:" + token("bucket")
 OBJECTS = Path("objects")
 
 
+def remove_sockets(pattern: str) -> None:
+    for path in Path("/tmp").glob(pattern):
+        path.unlink()
+
+
 def private_ports() -> Any:
     """Yields free ports in random order. SeaweedFS's servers also call each other through sockets in /tmp that are
     named after their ports, so with fixed ports, two checks would mix even in different network namespaces."""
@@ -47,9 +52,7 @@ def private_ports() -> Any:
                 Path("/tmp").glob(pattern)
             )
         if is_free:
-            atexit.register(
-                lambda pattern=pattern: [one.unlink() for one in Path("/tmp").glob(pattern)]
-            )
+            atexit.register(remove_sockets, pattern)
             yield port
 
 
@@ -205,7 +208,8 @@ def _(_copy: str, made: Any) -> None:
 
 def upload(path: Path) -> None:
     until(
-        lambda: send("PUT", path.relative_to(OBJECTS), path.read_bytes()) is not None, "an upload"
+        lambda: send("PUT", str(path.relative_to(OBJECTS)), path.read_bytes()) is not None,
+        "an upload",
     )
 
 

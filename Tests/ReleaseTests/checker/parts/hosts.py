@@ -163,7 +163,7 @@ def create(copy: str) -> Any:
         f"--source stock-{copy} --secret ssh/key --with user=deploy --workers 'zone = vault'",
     )
 
-    made = {
+    made: dict[str, Any] = {
         "held": add_drained_host(
             "db-" + copy, note="kernel update", hold_steps=True, permanent=True
         )
