@@ -36,7 +36,7 @@ CONSOLE_OFFSET, METRICS_OFFSET = 80, 90
 # Above the default ports of clusterd, and below those of the benchmarks and the Swift tests.
 PORTS = range(10_000, 16_900)
 # A new cluster raises its machine version to this one a moment after its start.
-MACHINE_VERSION = 12
+MACHINE_VERSION = 13
 
 T = TypeVar("T")
 Argument = str | int | Path
