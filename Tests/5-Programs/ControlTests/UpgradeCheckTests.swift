@@ -195,6 +195,35 @@ import Units
     }
   }
 
+  @Test func aLineThatManyStepsNeedIsShownOnce() {
+    let findings = [("a", "spread"), ("b", "spread"), ("b", "undoes"), ("c", "spread")].map {
+      JobFinding(kind: .set, key: $0.1, step: $0.0, value: .bool(true), text: "t")
+    }
+    let expected = [
+      "steps:", "  # in each of the steps a, b, c:", "    spread: true  # t", "  - name: b",
+      "    undoes: true  # t",
+    ]
+    #expect(DefinitionSyntax.yaml.lines(findings) == expected)
+  }
+
+  @Test func aConditionThatWasCopiedFromTheReportIsNotListedAgain() {
+    let never = "backfill = true AND backfill = false"
+    let cases = [
+      ("", true), ("backfill = true", true), (never, false),
+      ("(backfill = true) AND (\(never))", false),
+      ("(backfill = true) OR (backfill = false) AND (\(never))", true),
+    ]
+    for (condition, isListed) in cases {
+      let steps = [
+        FlowStep(name: "work", command: "true"),
+        FlowStep(name: "undo", needs: ["work"], command: "true", when: .failure),
+        FlowStep(name: "last", needs: ["undo"], command: "true", condition: condition),
+      ]
+      let found = Self.findings(Self.input([Job(name: "a", steps: steps)]))
+      #expect(found.contains { $0.hasPrefix("SET last condition") } == isListed, "\(condition)")
+    }
+  }
+
   @Test func theReportCountsQuietJobsAndListsEqualJobsTogether() {
     let quiet = (0..<300).map { Job(name: "quiet\($0)", command: "true") }
     let scripts = (0..<200).map { Job(name: "script\($0)", command: Self.script, owner: "git") }

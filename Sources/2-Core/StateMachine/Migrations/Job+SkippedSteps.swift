@@ -3,6 +3,21 @@ import Units
 
 extension FlowStep {
   var maySkipAsCleanup: Bool { when == .failure || isCleanup && !condition.isEmpty }
+
+  /// Adds to the step's condition, unless an operator has already copied the result from `upgrade check`.
+  fileprivate mutating func require(_ further: String) {
+    let (text, end) = (condition.utf8, ") AND (\(further))".utf8)
+    var depth = 0
+    // The parenthesis at the start must stay open until `end`, or an OR could precede the AND.
+    let isEnclosed = text.dropLast(end.count).allSatisfy {
+      depth += $0 == UInt8(ascii: "(") ? 1 : $0 == UInt8(ascii: ")") ? -1 : 0
+      return depth > 0
+    }
+    if text.elementsEqual(further.utf8) || isEnclosed && text.suffix(end.count).elementsEqual(end) {
+      return
+    }
+    condition = condition.isEmpty ? further : "(\(condition)) AND (\(further))"
+  }
 }
 
 extension Job {
@@ -34,8 +49,7 @@ extension Job {
       } else {
         // Any other failure has ended the run before this step.
         let condition = conditions.isEmpty ? Self.never : conditions.joined(separator: " OR ")
-        step.condition =
-          step.condition.isEmpty ? condition : "(\(step.condition)) AND (\(condition))"
+        step.require(condition)
       }
       var changed = self
       changed.steps[index] = step

@@ -6,22 +6,30 @@ enum DefinitionSyntax {
 
   /// Returns the findings' keys and values as lines of a definition, each with its text as a comment.
   func lines(_ findings: [JobFinding]) -> [String] {
-    var lines = findings.filter(\.step.isEmpty).map(line)
-    var step = ""
-    let steps = findings.map(\.step)
-    let ordered = findings.filter { !$0.step.isEmpty }.sorted {
-      steps.firstIndex(of: $0.step) ?? 0 < steps.firstIndex(of: $1.step) ?? 0
-    }
-    for finding in ordered {
-      if self == .yaml, step.isEmpty { lines.append("steps:") }
-      if finding.step != step {
-        step = finding.step
-        let name = literal(.string(step))
-        lines.append(self == .yaml ? "  - name: \(name)" : "\(comment) in the step \(name):")
+    let ofSteps = findings.filter { !$0.step.isEmpty }
+    let stepsByLine = Dictionary(grouping: ofSteps, by: line).mapValues { $0.map(\.step) }
+    // A line that many steps need is shown once, so that a long flow does not hide its other lines.
+    var blocks: [(steps: [String], lines: [String])] = []
+    for finding in ofSteps {
+      let text = line(finding)
+      let sharing = stepsByLine[text] ?? []
+      let steps = sharing.count > 2 ? sharing : [finding.step]
+      if let index = blocks.firstIndex(where: { $0.steps == steps }) {
+        if !blocks[index].lines.contains(text) { blocks[index].lines.append(text) }
+      } else {
+        blocks.append((steps, [text]))
       }
-      lines.append((self == .yaml ? "    " : "") + line(finding))
     }
-    return lines
+    let head = findings.filter(\.step.isEmpty).map(line)
+    guard self == .yaml else { return head + blocks.flatMap { [title($0.steps)] + $0.lines } }
+    return head + (blocks.isEmpty ? [] : ["steps:"])
+      + blocks.flatMap { ["  " + title($0.steps)] + $0.lines.map { "    " + $0 } }
+  }
+
+  private func title(_ steps: [String]) -> String {
+    let names = steps.map { literal(.string($0)) }.joined(separator: ", ")
+    if steps.count > 1 { return "\(comment) in each of the steps \(names):" }
+    return self == .yaml ? "- name: \(names)" : "\(comment) in the step \(names):"
   }
 
   private var comment: String { self == .node ? "//" : "#" }
