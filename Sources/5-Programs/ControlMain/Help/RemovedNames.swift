@@ -3,7 +3,8 @@ internal import Control
 /// What to use instead of the commands and flags that the previous release had.
 enum RemovedNames {
   private static let replacements = [
-    "job upgrade": "every job has the same defaults, so no job needs an upgrade",
+    "job upgrade":
+      "every job has the same defaults; 'clusterctl upgrade check' lists what an upgrade changes",
     "notice": "use 'clusterctl notification'", "notices": "use 'clusterctl notification'",
     "execution refuse": "use 'clusterctl execution reject'",
     "--cpu-permille": "use --cpu, which takes cores, such as 0.5",
