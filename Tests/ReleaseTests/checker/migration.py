@@ -1,20 +1,20 @@
-"""What the raise to machine version 13 does to the jobs in the kits before 0.7.0.
+"""What the raise to machine version 13 does to the records of the kits before 0.7.0.
 
-Each job without edition 2027, and each with a key that 0.7.0 has removed, gets one new version. The
-keys that it gains are listed here by the job's name, so that nothing of the product computes them.
+Each job without edition 2027, and each with a key that 0.7.0 has removed, gets one new version, and
+keeps its update time. The keys that it gains are listed here by the job's name, so that nothing of the
+product computes them.
 """
 
 from typing import Any
 
 Record = dict[str, Any]
-# The keys that a job without an edition gains, unless it only needs `await_work`.
+# The keys that a job without an edition gains, besides `await_work`.
 STOPS, MOVES, NO_SSH = {"stop_on_error": False}, {"may_move": True}, {"ssh_hosts": False}
 SPREAD, UNDOES_ALL = {"spread": True}, {"undoes_all": True}
 KEYS: dict[str, dict[str, Record]] = {
     "features": {"release": MOVES, "patch": NO_SSH},
     "runs": {
         "greet": STOPS,
-        "launched": {},
         "compress": MOVES | STOPS,
         "restart": MOVES | STOPS | NO_SSH,
         "release": MOVES,
@@ -63,7 +63,7 @@ def without_copy(name: str) -> str:
 def migrate_job(job: Record, archive: str) -> None:
     name, had_edition = without_copy(job["name"]), "edition" in job
     if not had_edition or any(key in job for key in REMOVED):
-        job |= {"version": job["version"] + 1, "update_time": After(job["update_time"])}
+        job["version"] += 1
     if not had_edition:
         job |= KEYS.get(archive, {}).get(name, {})
         if "handler" in job and "module" not in job:
@@ -81,3 +81,13 @@ def migrate_job(job: Record, archive: str) -> None:
 def migrate(tables: dict[str, list[Record]], archive: str) -> None:
     for job in tables.get("jobs", []):
         migrate_job(job, archive)
+    if versions := tables.get("versions"):
+        added = {
+            "version": versions[0]["version"] + 1,
+            "create_time": After(versions[0]["create_time"]),
+        }
+        versions.insert(0, added | {"cause": "UPGRADED", "schedules_recorded": True})
+    # The earlier default of this limit rises to today's.
+    for settings in tables.get("settings", []):
+        if settings["idempotency_keys"] == 8_000_000:
+            settings["idempotency_keys"] = 64_000_000

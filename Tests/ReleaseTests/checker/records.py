@@ -114,6 +114,6 @@ def compare(found: Tables, growing: Collection[str] = ()) -> None:
     """Checks each table of the kit. The tables in `growing` may have further records."""
     for table, wanted in changes.applied_to(expected["tables"]).items():
         may_grow = table in GROWING or table in growing
-        check(f"the {len(wanted)} records of '{table}' are as the release stored them")(
+        check(f"the table '{table}' is as the release stored it")(
             partial(compare_table, table, wanted, found[table], may_grow)
         )

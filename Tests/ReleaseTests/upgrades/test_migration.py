@@ -44,11 +44,11 @@ jobs:
   - <<: *other
     name: inner
     steps:
-      - {name: charge, command: NOTE inner charge}
-      - {name: ship, needs: [charge], command: NOTE inner flaky}
+      - {name: charge, command: NOTE charge flaky}
+      - {name: ship, needs: [charge], command: NOTE ship flaky}
   - <<: *other
     name: outer
-    steps: [{name: order, job: inner, retries: 2, retryDelay: 100ms}]
+    steps: [{name: order, job: inner, retries: 1, retryDelay: 100ms}]
   - <<: *other
     name: listener
     event: execution.completed
@@ -78,18 +78,19 @@ jobs:
   - <<: *other
     name: new-inner
     steps:
-      - {name: charge, command: NOTE inner charge}
-      - {name: ship, needs: [charge], command: NOTE inner flaky}
+      - {name: charge, command: NOTE charge flaky}
+      - {name: ship, needs: [charge], command: NOTE ship flaky}
   - <<: *other
     name: new-outer
-    steps: [{name: order, job: new-inner, retries: 2, retryDelay: 100ms}]
+    steps: [{name: order, job: new-inner, retries: 1, retryDelay: 100ms}]
 """
 # The state and the sorted trace of each job's run. The test first confirms them with 0.6.0 itself.
 BEHAVIOUR = {
     "script": ("COMPLETED", ["script continued h3"]),
     "items": ("COMPLETED", ["items meet h1", "items meet h2"]),
     "cleanup": ("FAILED", ["cleanup lock h3", "cleanup rollback h3", "cleanup unlock h3"]),
-    "outer": ("COMPLETED", ["inner charge h3", "inner flaky h3", "inner flaky h3"]),
+    # Each command of the sub-flow has a retry of its own.
+    "outer": ("COMPLETED", ["charge flaky h3"] * 2 + ["ship flaky h3"] * 2),
     "fleet": ("COMPLETED", ["fleet host h1", "fleet host h2", *["listener heard h3"] * 3]),
     "owned": ("COMPLETED", ["owned continued h3"]),
     "packaged": ("COMPLETED", ["packaged 2.0.0 h3"]),
@@ -236,8 +237,9 @@ class Migration(unittest.TestCase):
         self.assertIn(
             self.behaviour("new-items")[1], [[f"items slow {host}"] * 2 for host in ("h1", "h2")]
         )
-        twice = ["inner charge h3"] * 2 + ["inner flaky h3"] * 2
-        self.assertEqual(self.behaviour("new-outer"), ("COMPLETED", twice))
+        # The whole sub-flow has one retry, which its first command uses up.
+        trace = ["charge flaky h3", "charge flaky h3", "ship flaky h3"]
+        self.assertEqual(self.behaviour("new-outer"), ("FAILED", trace))
         steps = "[{name: a, command: 'true'}, {name: b, needs: [a], when: always, command: 'true'}]"
         self.assertIn("undoes", self.rejection(f"name: new-cleanup\nsteps: {steps}"))
 

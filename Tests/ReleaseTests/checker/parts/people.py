@@ -6,7 +6,7 @@ from typing import Any
 
 import outside
 from api import Api
-from kit import api, ctl, ended, endpoint, execution, now, rejection, start_worker
+from kit import KIT, api, ctl, ended, endpoint, execution, now, rejection, start_worker
 from records import Tables, jobs, listed
 from scenario import COPIES, SERVER_PORT, begin, check_copies, grant, run
 from tokens import bearer, digest
@@ -138,10 +138,9 @@ def _(copy: str, made: Any) -> None:
 @check_copies("a syncer prunes its owner's jobs, and changes no other job")
 def _(copy: str, _made: Any) -> None:
     by = "syncer-" + copy
-    same(
-        [one.commit for one in api.JobService.ListJobVersions(job="kept-" + copy).versions],
-        ["0a1b2c3"],
-    )
+    versions = api.JobService.ListJobVersions(job="kept-" + copy).versions
+    migrated = [""] if KIT.is_before("0.7.0") else []
+    same([one.commit for one in versions], [*migrated, "0a1b2c3"])
     ctl(f"job apply -f - --owner git-{copy} --prune --yes", job_file("kept-" + copy), by=by)
     same([one["name"] for one in jobs() if one.get("owner") == "git-" + copy], ["kept-" + copy])
     ctl("job apply -f - --owner another", job_file("foreign"), by=by, status=77)
