@@ -83,6 +83,7 @@ class Call {
     const work = awaitWork || mayUseCallbacks ? new Work("unknown") : undefined;
     if (work && awaitWork) owners.set(work, this);
     const result = await this.#guarded(async () => {
+      let wasDone = false;
       try {
         // A hook may call `next` from the context of other work, such as that of a connection pool.
         const returned = current.run(this, () => (work ? work.run(() => handler(input)) : handler(input)));
@@ -91,6 +92,8 @@ class Call {
         const value = await returned;
         const promises = promisesIn(value);
         if (promises.length > 0) await settle(promises);
+        // A handler that has blocked the loop gets its abort during the wait, when there may be nothing left to stop.
+        wasDone = !this.controller.signal.aborted && Boolean(work?.isIdle());
         if (work?.isOpen) await this.#finish(work);
         return value;
       } catch (error) {
@@ -98,7 +101,7 @@ class Call {
         if (awaitWork && work?.isOpen) await this.#finish(work);
         throw error;
       } finally {
-        this.wasAborted = this.controller.signal.aborted;
+        this.wasAborted = this.controller.signal.aborted && !wasDone;
       }
     }).finally(() => work?.close());
     // Node.js detects an unhandled rejection only after the current turn of the event loop.

@@ -179,6 +179,8 @@ class Work {
   isOpen = false;
   hasReturned = false;
   hasProgressed = false;
+  /** Whether nothing is left that could run more of the function's code. */
+  isIdle = () => this.promiseCount === 0 && ![...this.keys].some((key) => resources.get(key)?.isActive());
 
   /** @param {Style} style */
   constructor(style) {

@@ -139,7 +139,7 @@ test("a job can have the maximum number of labels", async () => {
   assert.deepEqual([{ ...job.labels }, job.schedule], [labels, ""]);
 });
 
-test("applyJob keeps an edit between its read and its write, or warns", async (t) => {
+test("applyJob keeps an edit between its read and its write", async (t) => {
   const warnings = [];
   const client = new Client({ onWarning: (text) => warnings.push(text) });
   await client.applyJob("raced", { retries: 1 });
@@ -153,8 +153,8 @@ test("applyJob keeps an edit between its read and its write, or warns", async (t
   const job = await client.applyJob("raced", { retries: 2 });
   assert.deepEqual([job.retry.retries, job.concurrency?.limit], [2, 2]);
   limits.push(3, 4);
-  await client.applyJob("raced", { retries: 1 });
-  assert.match(warnings.join(), /the edit may be lost/);
+  const again = await client.applyJob("raced", { retries: 1 });
+  assert.deepEqual([again.retry.retries, again.concurrency?.limit, warnings], [1, 4, []]);
 });
 
 test("applyJob removes an option that ensureJob has set", async () => {

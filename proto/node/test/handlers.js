@@ -60,6 +60,9 @@ test("a handler that blocks the event loop beyond its timeout completes, and its
   const options = { ...OVERRUN, retries: undefined };
   const [plain, seen] = [(await burst({ blocked }, options)).blocked, []];
   assert.deepEqual([outcomes(plain), plain.result], ["COMPLETED", false]);
+  // Work that is still pending can see the abort, and may then stop early.
+  const pending = ({ signal }) => void (sleep(1900, 0, { signal }).catch(() => {}), block(1600));
+  assert.equal(outcomes((await burst({ pending }, { ...options, retry: { retries: 0 } })).pending), "TIMEOUT");
   const hook = (worker) => worker.around((_, next) => next().then(() => seen.push("commit")));
   const { committed } = await burst({ committed: () => block(1600) }, options, hook);
   assert.deepEqual([outcomes(committed), seen], ["COMPLETED", ["commit"]]);
@@ -158,7 +161,11 @@ const FORGETFUL = `
 
 test("an error that a handler does not await fails only its attempt, or causes a masked warning", async () => {
   const errors = { last: /^last$/, earlier: /^earlier$/, stranded: /JSON/, renamed: /finish is not a function/ };
-  const ids = await enqueue([...Object.keys(errors), "caught", "late", "bystander"], { secrets: ["node-key"] });
+  const secrets = ["node-key"];
+  const ids = {
+    ...(await enqueue([...Object.keys(errors), "caught", "bystander"], { secrets })),
+    ...(await enqueue(["late"], { secrets, awaitWork: false })),
+  };
   const [exit, stdout, stderr] = await new Promise((resolve) => {
     execFile(process.execPath, ["-e", FORGETFUL], { cwd: __dirname }, (...values) => resolve(values));
   });

@@ -59,7 +59,7 @@ function play(events) {
   receive({ lease: { token: 1, grant: 1, timeout: 20, killGrace: 2, logs, ...limits } });
   for (const word of [...events, "70"]) {
     for (; now < Number(word); now += 1) exchange();
-    if (/^(\d+|old|quiet)$/.test(word)) continue;
+    if (/^(\d+|strict|quiet)$/.test(word)) continue;
     session.tick(now, false);
     actions[word]();
   }
