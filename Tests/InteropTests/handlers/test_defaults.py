@@ -20,11 +20,11 @@ REMOVED = [
     ({"repeatOnChange": False}, "on the steps"),
     ({"inheritValues": False}, "inputs"),
     ({"strictOutputs": True}, "inputs"),
-    ({"cleanupScope": "needs"}, "undoes: none"),
+    ({"cleanupScope": "NEEDS"}, "undoes: none"),
     ({"interruptionUsesRetry": True}, "onLost: fail"),
     ({"exactIntegers": False}, "Number()"),
-    ({"steps": [STEP | {"retryScope": "commands"}]}, "own steps"),
-    ({"edition": 2026}, "2027"),
+    ({"steps": [STEP | {"retryScope": "COMMANDS"}]}, "own steps"),
+    ({"edition": 2026}, "omit"),
 ]
 
 
@@ -72,6 +72,7 @@ class Defaults(NodeCase):
         self.assertEqual(said.count("waiting execution"), 1, said)
 
     def test_a_cleanup_step_must_say_what_it_undoes(self):
+        self.worker("w")
         refused = self.apply(FLOW, status=65).stderr
         self.assertRegex(refused, "(?s)line 6.*'page'.*list of steps.* none .* all ")
         for undoes in "none", "all", "[find]":
@@ -109,10 +110,10 @@ class Defaults(NodeCase):
     def test_no_other_edition_exists(self):
         for text in "none", "2028":
             refused = self.apply(f"    edition: {text}" + SETTLED_FLOW, status=65)
-            self.assertIn("2027", refused.stderr)
+            self.assertIn("omit", refused.stderr)
             for words in ["job", "create", "j", "--command", "true"], ["run", "--", "true"]:
                 refused = self.ctl(*words[:-2], "--edition", text, *words[-2:], status=64)
-                self.assertIn("2027", refused.stderr)
+                self.assertIn("omit", refused.stderr)
         self.assertEqual(self.ctl("job", "list", "-o", "name").stdout, "")
 
     def test_a_removed_key_is_rejected_everywhere_with_its_replacement(self):

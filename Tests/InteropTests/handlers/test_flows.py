@@ -206,7 +206,7 @@ class Steps(FlowCase):
         steps = "a -- true", "b:a when=failure undoes=none -- true", "c:b -- echo reached"
         made = self.ctl("job", "create", "f", *(f"--step={step}" for step in steps))
         self.assertEqual(made.stderr, "")
-        self.assertIn("c | reached", self.ctl("run", "f", "--follow").stdout)
+        self.assertIn("c | reached", self.ctl("run", "f", "--wait").stdout)
 
     def test_every_kind_of_handler_gets_its_host_its_item_and_nested_results(self):
         kinds = {"py": ".py#run", "ts": ".ts", "sh": ".sh"}

@@ -161,8 +161,8 @@ class Parameters(NodeCase):
         self.ctl("module", "apply", self.module(jobs, [flow | {"childPolicy": "ignore"}]))
         for service, expected in ("db", "got"), ("mail", "service must be one of"):
             self.api.ok("POST", "/modules/m/hooks/go", {"service": service})
-            self.assertIn("got", self.next_run("apart"))
-            self.assertIn(expected, self.next_run("plain"))
+            for job in "apart", "plain":
+                self.assertIn(expected, self.next_run(job), job)
 
     def test_an_invalid_item_of_a_result_fails_before_it_starts(self):
         command = {"command": "echo got-$(cat)"}

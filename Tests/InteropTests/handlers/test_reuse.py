@@ -105,7 +105,7 @@ class Reuse(NodeCase):
         }.items():
             job = self.job(handler)
             first = self.call(job)
-            show = {"name": "show", "needs": ["write"], "command": 'echo "<$a,$b>"'}
+            show = {"name": "show", "needs": ["write"], "command": 'echo "<${a:-},${b:-}>"'}
             steps = [{"name": "write", "job": job}, show]
             self.api.ok("POST", "/jobs", {"name": f"{job}-flow", "steps": steps})
             for name, expected in ("a", "<1,>"), ("b", "<,1>"):

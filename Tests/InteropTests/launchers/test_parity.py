@@ -369,7 +369,6 @@ BEHAVIOURS = [
 ]
 
 FAILS = "will fail on host 'far'.* "
-LEFT_OUT = "host 'far' is left out: "
 # The job's settings beyond a command on both hosts, and what saving the job prints.
 DIFFERENCES = [
     ({"user": "worker"}, FAILS + "user 'worker'.*--allow-user"),
@@ -381,8 +380,6 @@ DIFFERENCES = [
     ({"resources": {"memoryBytes": "1GiB"}}, "do not limit commands on the SSH host 'far'"),
     ({"resources": {"memoryBytes": "1GiB", "strict": True}}, FAILS + "'memory'"),
     ({"on": None, "isolation": "sandbox"}, "'far'.* left out: unable to run the job"),
-    ({"on": None, "sshHosts": False}, LEFT_OUT + "reached over SSH"),
-    ({"on": "role != db", "sshHosts": False, "target": None}, LEFT_OUT + "reached over SSH"),
     ({"successExitCodes": [255]}, "a lost SSH connection counts as a success.*expectReboot"),
 ]
 
@@ -425,6 +422,13 @@ class Parity(unittest.TestCase):
         for number, (settings, message) in enumerate(DIFFERENCES):
             with self.subTest(settings):
                 self.assertRegex(save(usual | settings | {"name": f"differs{number}"}), message)
+
+    def test_a_run_on_all_hosts_includes_ssh_hosts_unless_its_job_excludes_them(self):
+        for keys, is_included in ({}, True), ({"sshHosts": False}, False):
+            save({"name": "everywhere", "command": "true", "target": "all"} | keys)
+            answer = cluster.ctl("run", "everywhere", "--dry-run", "-o", "json")
+            (part,) = json.loads(answer)["plan"]["parts"]
+            self.assertEqual("far" in [host["name"] for host in part["hosts"]], is_included)
 
     def test_reboot_behind_a_launcher_is_refused(self):
         job = {"name": "hidden", "command": "true", "expectReboot": True, "launcher": "ssh"}

@@ -94,7 +94,7 @@ def main() -> None:
     subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
     subprocess.run(["ip", "address", "add", f"{nodes.HOST}/32", "dev", "lo"], check=True)
     cluster = Cluster(3, "--workers", 0, tls=True, programs=options.nodes)
-    cluster.machine_version = 12
+    cluster.machine_version = nodes.MACHINE_VERSION - 1
     (cluster.directory / "worker.js").write_text(NODE)
     with cluster.start(), ThreadPoolExecutor() as pool:
         checks = [
