@@ -107,7 +107,7 @@ variants: dict[str, dict[str, Any]] = {
         "target": {"mode": "ONE"},
         "child_policy": "CONTINUE",
         "placement": {},
-        "concurrency": {"key_pointer": "/customer"},
+        "concurrency": {"key_pointer": "/customer", "limit_per_key": 2},
         "resources": {
             "scratch_bytes": 1 << 20,
             "cpu_permille": 500,

@@ -132,7 +132,8 @@ def fill() -> None:
     finish_writing({"made": made, "tables": tables()})
 
 
-start_single_node("--console", console, "--workers", 2)
+# A flow waits for its host, which must therefore have the same name on every machine.
+start_single_node("--console", console, "--workers", 2, "--worker-labels", "host=kit")
 if IS_WRITING:
     fill()
 compare(tables())
