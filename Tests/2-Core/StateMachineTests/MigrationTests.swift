@@ -178,7 +178,7 @@ import Units
 
   @Test mutating func theJobOfAStepIsGuardedIfItsFlowOnlyExcludesHosts() throws {
     try bench.define("part")
-    try bench.define("f", ["part"]) { $0.placement = Placement(required: "role != db") }
+    try bench.define("f", ["x=part"]) { $0.placement = Placement(required: "role != db") }
     try raise()
     #expect(node.shownJob("part")?.sshHosts == false)
     #expect(rule(of: apply(Job(name: "part", command: "true"))) == .reachesSSHHosts)
@@ -207,6 +207,35 @@ import Units
     #expect(deploy(job.replacing("KEYS", with: #","sshHosts":false"#), release: 3).isSuccess)
     #expect(node.shownJob("j")?.stopOnError == nil && node.shownJob("j")?.sshHosts == false)
     try node.expectSameAfterRestart()
+  }
+
+  @Test mutating func aModulesRollbackRestoresWhatItsOldManifestMeant() throws {
+    let jobs = #"""
+      {"name":"sub","steps":[{"name":"one","command":"a\nb"}],"inheritValues":false},
+      {"name":"f","edition":"none","target":{"mode":"all"},"steps":[
+        {"name":"sub","retries":2,"retryDelay":"3s"},
+        {"name":"tell","command":"x","needs":["sub"],"when":"failure","undoesAll":true},
+        {"name":"more","command":"x","needs":["tell"]},{"name":"tidy","command":"x","when":"always"}]}
+      """#
+    #expect(deploy(jobs, release: 1).isSuccess)
+    try raise()
+    func definitions() -> [JobDefinition?] {
+      ["sub", "f"].map { name in
+        node.machine.jobs.slot(named: name).map { node.machine.snapshot(ofJob: $0).definition }
+      }
+    }
+    func rollBack() throws {
+      let read = node.query(.rollback, RollbackModuleRequest(module: "m"))
+      #expect(
+        node.send(.applyModule, try #require(read.message(ApplyModuleRequest.self))).isSuccess)
+    }
+    let migrated = definitions()
+    let newer = #"{"name":"sub","command":"a\nb"},{"name":"f","command":"x","sshHosts":false}"#
+    #expect(deploy(newer, release: 2).isSuccess)
+    try rollBack()
+    #expect(definitions().map(\.?.effectiveMessage) == migrated.map(\.?.effectiveMessage))
+    try rollBack()
+    #expect(node.shownJob("sub")?.command == "a\nb" && node.shownJob("sub")?.stopOnError == nil)
   }
 
   @Test(arguments: [(8_000_000, 64_000_000), (500, 500)] as [(UInt64, UInt64)])

@@ -59,7 +59,7 @@ extension StateMachine {
       var module = old
       for item in module.handlers.indices { convert(&module.handlers[item].definition) }
       for item in module.subscriptions.indices { convert(&module.subscriptions[item].definition) }
-      guard module != old else { continue }
+      module.migrated = time
       modules.modules[index] = module
       output.put(Keys.key(.module, module.id), module.encoded())
     }
@@ -91,6 +91,12 @@ extension StateMachine {
       if isKeptOff, !old.hasEdition { job.sshHosts = job.sshHosts ?? false }
       return job
     }
+  }
+
+  func manifestMigration(for module: ModuleState) -> ManifestMigration {
+    let others = jobsOfSteps(module.definitions.flatMap(\.steps)).compactMap(jobs.slot(nameOrID:))
+    return ManifestMigration(
+      others: others.map(identifiedMessage), hasSSHHosts: !hosts.added.all.isEmpty)
   }
 
   // MARK: Later edits

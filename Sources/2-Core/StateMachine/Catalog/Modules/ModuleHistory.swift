@@ -106,6 +106,7 @@ extension StateMachine {
         throw .noModuleVersion(module.name, release: wanted)
       }
       let number = module.number
+      let migration = past.applied <= module.migrated ? manifestMigration(for: module) : nil
       return .read(
         [.get(Keys.key(.moduleVersion, module.id.rawValue, past.number))],
         QueryRun { found in
@@ -117,7 +118,8 @@ extension StateMachine {
           }
           return .answer(
             ApplyModuleRequest(
-              manifest: manifest, bundle: past.bundle == .zero ? "" : past.bundle.description,
+              manifest: migration?.converted(manifest) ?? manifest,
+              bundle: past.bundle == .zero ? "" : past.bundle.description,
               expectedVersion: number, validateOnly: request.validateOnly
             ).encoded())
         })

@@ -36,6 +36,8 @@ public struct ModuleState: Sendable, Hashable {
   /// When the manifest was applied, and by whom. The time is the epoch if that was not recorded.
   public internal(set) var applied = Instant.epoch
   public internal(set) var appliedBy = ""
+  /// When the module was migrated to machine version 13, or the epoch if it was created later.
+  var migrated = Instant.epoch
   /// Past versions, newest first.
   public internal(set) var history: [PastModule] = []
   /// The files in the bundle that run as scripts although their extensions are those of function
@@ -102,7 +104,8 @@ public struct ModuleState: Sendable, Hashable {
     // From format 2 on, each handler is followed by its schedules. In format 3, the manifest is
     // followed by the output of `writeEventParts`.
     let hasSchedules = hasEventParts || handlers.contains { !$0.schedules.isEmpty }
-    record.byte(hasEventParts ? 3 : hasSchedules ? 2 : 1)
+    record.byte((hasEventParts ? 3 : hasSchedules ? 2 : 1) | (migrated == .epoch ? 0 : 8))
+    if migrated != .epoch { record.time(migrated) }
     record.text(name)
     record.number(number)
     record.flag(isEnabled)
@@ -152,8 +155,10 @@ public struct ModuleState: Sendable, Hashable {
 
   init?(_ id: RecordID, _ bytes: Bytes) {
     var record = RecordReader(bytes)
-    let format = record.byte()
+    let head = record.byte()
+    let format = head & ~8
     guard (1...3).contains(format) else { return nil }
+    if head & 8 != 0 { migrated = record.time() }
     self.id = id
     name = record.text()
     number = record.number()
