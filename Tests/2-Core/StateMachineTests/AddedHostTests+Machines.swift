@@ -237,17 +237,14 @@ extension AddedHostTests {
 
   @Test(
     arguments: [
-      (nil, .unspecified, nil, "OUT_OF_RETRIES"), (nil, .repeat, nil, nil),
-      (2027, .unspecified, nil, nil), (2027, .unspecified, true, "OUT_OF_RETRIES"),
-      (nil, .unspecified, false, nil), (2027, .fail, nil, "ATTEMPT_LOST"),
-    ] as [(UInt32?, RetryPolicy.OnLost, Bool?, String?)])
+      (12, .unspecified, "OUT_OF_RETRIES"), (12, .repeat, nil), (13, .unspecified, nil),
+      (13, .fail, "ATTEMPT_LOST"),
+    ] as [(UInt32, RetryPolicy.OnLost, String?)])
   mutating func onLostDecidesAboutAnInterruptedLauncher(
-    edition: UInt32?, onLost: RetryPolicy.OnLost, usesRetry: Bool?, reason: String?
+    version: UInt32, onLost: RetryPolicy.OnLost, reason: String?
   ) throws {
-    let id = try run {
-      ($0.edition, $0.interruptionUsesRetry) = (edition, usesRetry)
-      $0.retry = RetryPolicy(onLost: onLost)
-    }
+    node.machine.version = version
+    let id = try run { $0.retry = RetryPolicy(onLost: onLost) }
     end(try node.startPart(), .lost, reason: "INTERRUPTED", by: gate)
     #expect(node.finished(id)?.reason == reason)
   }

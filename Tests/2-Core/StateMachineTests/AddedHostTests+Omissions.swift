@@ -23,17 +23,18 @@ extension AddedHostTests {
 
   @Test(
     arguments: [
-      (nil, "", "gate", "ABSENT:gone SSH_HOST:web1,web2 UNSUITABLE:other"),
-      (2027, "", "gate web1 web2", "ABSENT:gone UNSUITABLE:other"),
-      (nil, "host != web2", "gate", "ABSENT:gone SSH_HOST:web1 UNSUITABLE:other"),
-      (2027, "host != web2", "gate web1", "ABSENT:gone UNSUITABLE:other"),
-      (nil, "role = web", "web1 web2", ""),
-    ] as [(UInt32?, String, String, String)])
+      (12, "", "gate", "ABSENT:gone SSH_HOST:web1,web2 UNSUITABLE:other"),
+      (13, "", "gate web1 web2", "ABSENT:gone UNSUITABLE:other"),
+      (12, "host != web2", "gate", "ABSENT:gone SSH_HOST:web1 UNSUITABLE:other"),
+      (13, "host != web2", "gate web1", "ABSENT:gone UNSUITABLE:other"),
+      (13, "role = web", "web1 web2", ""),
+    ] as [(UInt32, String, String, String)])
   mutating func savingThePlanAndTheRunNameTheSameHosts(
-    edition: UInt32?, selector: String, reached: String, omitted: String
+    version: UInt32, selector: String, reached: String, omitted: String
   ) throws {
+    node.machine.version = version
     addOddHosts()
-    let id = try run(on: selector) { ($0.edition, $0.target) = (edition, Target(mode: .all)) }
+    let id = try run(on: selector) { $0.target = Target(mode: .all) }
     let preview = PreviewRunRequest(request: EnqueueRequest(job: "a"))
     let part = try #require(node.query(.previewRun, preview).message(RunPlan.self)?.parts.first)
     #expect(text(part.omittedHosts) == omitted)
@@ -50,12 +51,12 @@ extension AddedHostTests {
   @Test(arguments: [nil, true, false])
   mutating func exclusionOfAJobOnOneHostFollowsTheKey(sshHosts: Bool?) throws {
     try run(on: "host != gate") { $0.sshHosts = sshHosts }
-    #expect(try places().count == (sshHosts == true ? 1 : 0))
-    #expect(warnings(.hostsOmitted).contains("'web1', 'web2'") == (sshHosts == nil))
+    #expect(try places().count == (sshHosts == false ? 0 : 1))
+    #expect(warnings(.hostsOmitted) == "")
   }
 
   @Test mutating func jobWithoutASelectorOrATargetStaysWithTheWorkers() throws {
-    try run(on: "") { $0.edition = 2027 }
+    try run(on: "")
     for _ in 0..<9 { _ = try node.newExecution("a") }
     #expect(try Set(places()) == ["gate"])
   }
@@ -64,7 +65,7 @@ extension AddedHostTests {
   mutating func unnamedHostThatCannotRunTheJobIsOmitted(isFlow: Bool) throws {
     _ = node.job("inner")
     let id = try run(on: "") {
-      ($0.edition, $0.target, $0.user) = (2027, Target(mode: .all), isFlow ? "" : "root")
+      ($0.target, $0.user) = (Target(mode: .all), isFlow ? "" : "root")
       if isFlow { ($0.command, $0.steps) = ("", [FlowStep(name: "inner")]) }
     }
     try node.settleFlows()
@@ -105,7 +106,10 @@ extension AddedHostTests {
     addOddHosts()
     let started = runCommand { $0.target?.seenWithin = seenWithin }.message(Execution.self)
     let id = try #require(started.flatMap { RecordID(text: $0.id) })
-    node.complete(try node.startPart())
+    try node.settleFlows()
+    let grants = node.startAll()
+    #expect(grants.map(place).sorted() == ["gate", "web1", "web2"])
+    for grant in grants { node.complete(grant) }
     node.tick(after: .seconds(6))
     try node.settleFlows()
     #expect(shown(id).state == (seenWithin == nil ? .failed : .completed))
@@ -113,7 +117,7 @@ extension AddedHostTests {
   }
 
   @Test(arguments: [0, 2027] as [UInt32])
-  mutating func oneOffCommandOfEdition2027WaitsBrieflyForADeadHost(edition: UInt32) throws {
+  mutating func oneOffCommandWaitsBrieflyForADeadHost(edition: UInt32) throws {
     node.disconnect(install(on: "dead"))
     let started = runCommand {
       ($0.edition, $0.placement) = (edition, Placement(required: "host = dead"))
@@ -123,7 +127,7 @@ extension AddedHostTests {
       try node.settleFlows()
       node.tick(after: .seconds(5))
     }
-    #expect((shown(id).state == .failed) == (edition == 2027))
+    #expect(shown(id).state == .failed)
   }
 
   @Test(arguments: [("host = web1", true), ("host != web1", false), ("host = unknown", false)])

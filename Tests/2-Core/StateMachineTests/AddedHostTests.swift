@@ -90,8 +90,10 @@ import Units
     ("role = web", "web1 web2"), ("role = web AND host != web1", "web2"),
     ("host = gate OR host = web1", "gate web1"),
   ])
-  mutating func onlyAPositiveSelectorReachesAnAddedHost(selector: String, hosts: String) throws {
-    try run(on: selector) { $0.target = Target(mode: .all) }
+  mutating func withoutSSHHostsOnlyAPositiveSelectorReachesAnAddedHost(
+    selector: String, hosts: String
+  ) throws {
+    try run(on: selector) { ($0.sshHosts, $0.target) = (false, Target(mode: .all)) }
     #expect(try places().joined(separator: " ") == hosts)
   }
 

@@ -113,7 +113,7 @@ import Units
     var node = SingleNode.backfilling {
       $0.handler = ""
       $0.steps = [FlowStep(name: "work", command: "work"), FlowStep(name: "tidy", command: "tidy")]
-      $0.steps[1].when = .always
+      ($0.steps[1].when, $0.steps[1].undoesAll) = (.always, true)
     }
     node.worker(on: "h")
     let id = try node.backfill(days: 1)

@@ -259,7 +259,7 @@ import Units
     node.applyJob(
       """
       "steps":[{"name":"a","command":"a"},{"name":"b","command":"b","needs":["a"]},
-      {"name":"end","command":"end","when":"always"}]
+      {"name":"end","command":"end","when":"always","undoes":"all"}]
       """)
     let id = try node.newExecution("f")
     let work = try start("a")

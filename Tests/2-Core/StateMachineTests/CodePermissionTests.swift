@@ -24,7 +24,6 @@ import Units
     var new = old
     change(&new)
     let mask = FieldTable.job.leaves.filter { !$0.isSame(old, new) }.map(\.path)
-    new.edition = new.edition ?? 0
     let commands = [
       Command(.updateJob, UpdateJobRequest(job: new, updateMask: mask), by: "bob"),
       Command(.updateJob, UpdateJobRequest(job: new), by: "bob"),
@@ -80,8 +79,8 @@ import Units
       (own, { $0.steps[0].environment = [Label("A", "b")] }),
       (own, { $0.steps[0].condition = "backfill = true" }), (own, { $0.workspace = true }),
       (own, { $0.placement = Placement(required: "host = h") }),
-      (command, { $0.edition = 2027 }), (command, { $0.stopOnError = true }),
-      (own, { $0.edition = 2027 }), (own, { $0.mayMove = false }),
+      (command, { $0.stopOnError = true }),
+      (own, { $0.mayMove = false }),
       (own, { $0.steps[0].repeatOnChange = true }),
       (other, { $0.steps[0].inputs = [Label("mode", "payload.mode")] }),
     ]
@@ -94,7 +93,7 @@ import Units
     #expect(
       outcomes(command, narrowing) { ($0.schedule, $0.enabled) = ("@daily", false) } == [true])
     #expect(outcomes(own, narrowing) { $0.priority = 1 } == [true])
-    #expect(outcomes(Self.plain, narrowing) { $0.edition = 2027 } == [true])
+    #expect(outcomes(command, narrowing) { $0.edition = 2027 } == [true])
     #expect(outcomes(other, narrowing) { $0.steps[0].allowFailure = true } == [true])
     #expect(outcomes(Self.plain, narrowing) { $0 = boxed } == [true])
     #expect(outcomes(Self.plain, narrowing) { $0.handler = "b.sh" } == [true])

@@ -129,7 +129,9 @@ import Units
 
   @Test mutating func cleanupOfALastingHostWaitsForItAlthoughEarlierWorkWasEphemeral() throws {
     let (old, lasting, other) = (ephemeral("old"), node.join("lasting"), ephemeral("other"))
-    node.stepJob("f", ["a", "b:a", "c:b", "tidy always"]) { $0.steps[3].undoes = ["a", "b"] }
+    node.stepJob("f", ["a", "b:a", "c:b", "tidy always"]) {
+      ($0.mayMove, $0.steps[3].undoes) = (true, ["a", "b"])
+    }
     _ = node.enqueue("f")
     for (session, step) in [(old, "a"), (lasting, "b")] {
       #expect(try run(on: session) == [step])

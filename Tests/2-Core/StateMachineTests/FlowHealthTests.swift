@@ -90,6 +90,7 @@ import Units
   @Test func cleanupThatBlocksANightlyScheduleIsReportedAtOnce() throws {
     var node = SingleNode.rollingOut(.commandSteps) {
       ($0.schedule, $0.steps[1].when) = ("0 3 * * *", .always)
+      $0.steps[1].undoesAll = true
       $0.notify = NotifyPolicy(to: [SingleNode.ops])
     }
     let id = node.send(.triggerSchedule, TriggerScheduleRequest(schedule: "f"))

@@ -6,7 +6,8 @@ import Units
 
 /// Updates by mask and comparisons of jobs use the same fields.
 @Suite struct JobValidationTests {
-  private static let base = Job(name: "a", handler: "run")
+  private static let base = JobValidation.normalized(
+    Job(name: "a", handler: "run"), at: StateMachine.newestVersion)
 
   /// Differs from `base` in every field that an update may change, and in others.
   private static var other: Job {

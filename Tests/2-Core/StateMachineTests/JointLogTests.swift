@@ -190,7 +190,9 @@ struct JointLogTests {
   @Test mutating func logOfACancelledRunStaysOpenForItsCleanupSteps() throws {
     _ = node.worker(on: "h")
     node.singleTryJobs("a", "b")
-    node.flowJob("f", ["a": [], "b": []]) { $0.steps[1].when = .always }
+    node.flowJob("f", ["a": [], "b": []]) {
+      ($0.steps[1].when, $0.steps[1].undoesAll) = (.always, true)
+    }
     let id = node.enqueue("f") ?? .none
     let grant = try #require(try start().first)
     node.send(.cancelExecution, CancelExecutionRequest(execution: id.text))

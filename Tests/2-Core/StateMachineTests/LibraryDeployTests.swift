@@ -6,10 +6,9 @@ import Units
 
 /// What a deploy of an application does to the executions that wait for its handlers.
 @Suite struct LibraryDeployTests {
-  private static func job(_ name: String, byCode: Bool = true, edition: UInt32? = nil) -> Job {
+  private static func job(_ name: String, byCode: Bool = true) -> Job {
     Job(
-      name: name, handler: name, labels: byCode ? [Label("set-by-code", "name")] : [],
-      edition: edition)
+      name: name, handler: name, labels: byCode ? [Label("set-by-code", "name")] : [])
   }
 
   @discardableResult
@@ -51,18 +50,15 @@ import Units
     try node.expectSameAfterRestart()
   }
 
-  @Test(arguments: ["none", "pruned", "kept"], [false, true])
-  func pruneThatOrphansWorkWarnsAndNeedsAFlagInAnEdition(edition: String, isDryRun: Bool) throws {
+  @Test(arguments: [false, true])
+  func pruneThatOrphansWorkWarnsAndNeedsAFlag(isDryRun: Bool) throws {
     var node = SingleNode()
-    deploy([Self.job("old", edition: edition == "pruned" ? 2027 : nil)], &node)
+    deploy([Self.job("old")], &node)
     for _ in 0..<2 { _ = node.enqueue("old") }
-    let jobs = [Self.job("new", edition: edition == "kept" ? 2027 : nil)]
+    let jobs = [Self.job("new")]
     var outcome = deploy(jobs, &node) { $0.validateOnly = isDryRun }
-    if edition != "none" {
-      #expect(
-        outcome.reason == .jobHasLiveExecutions && node.machine.jobs.slot(named: "new") == nil)
-      outcome = deploy(jobs, &node) { ($0.validateOnly, $0.orphan) = (isDryRun, true) }
-    }
+    #expect(outcome.reason == .jobHasLiveExecutions && node.machine.jobs.slot(named: "new") == nil)
+    outcome = deploy(jobs, &node) { ($0.validateOnly, $0.orphan) = (isDryRun, true) }
     let warnings = outcome.message(ApplyJobsResponse.self)?.items.last?.before?.codedWarnings
     #expect(warnings?.first { $0.code == .workOrphaned }?.message.contains("2 waiting") == true)
     #expect(node.dispatch([try worker("old", &node)]).count == 2)
@@ -71,7 +67,7 @@ import Units
   @Test(arguments: ["running", "command", "idle"])
   func pruneThatStrandsNothingNeedsNoFlag(kind: String) throws {
     var node = SingleNode()
-    var job = Self.job("old", edition: 2027)
+    var job = Self.job("old")
     if kind == "command" { (job.handler, job.command) = ("", "true") }
     deploy([job], &node)
     if kind != "idle" { _ = node.enqueue("old") }

@@ -16,6 +16,7 @@ import Units
     node.stepJob("f", steps) {
       $0.steps[steps.count - 1].undoes = undoes ?? []
       $0.steps[steps.count - 1].undoesNothing = undoes == []
+      for index in steps.indices { $0.steps[index].repeatOnChange = false }
     }
   }
 
@@ -311,6 +312,7 @@ import Units
   @Test mutating func conditionIsEvaluatedAgainIfItsSourceWasUndone() throws {
     node.stepJob("f", ["a", "no:a", "next:no", "pay:a,next", "ship:pay", "end always"]) {
       ($0.steps[1].condition, $0.steps[5].undoes) = ("results.a = 1", ["a"])
+      $0.steps[3].repeatOnChange = false
     }
     let id = try node.newExecution("f")
     #expect(try node.runToEnd(failing: ["ship"], result: "2") == "a | pay | ship | end")

@@ -57,9 +57,11 @@ import Units
     }
   }
 
-  @Test mutating func onlyItemsJobStepsAndStepsWithOnLeaveTheHost() throws {
+  @Test mutating func onlyStepsWithSpreadOrOnLeaveTheHost() throws {
     node.singleTryJobs("other")
-    node.stepJob("f", ["x", "y:x", "each /results/x", "other:x job", "far:x on=role=web"])
+    node.stepJob("f", ["x", "y:x", "each /results/x", "other:x job", "far:x on=role=web"]) {
+      ($0.steps[2].spread, $0.steps[3].spread) = (true, true)
+    }
     let id = node.enqueue("f")
     try run(on: "a")
     #expect(try run(on: "b") == "each each far other")
@@ -78,7 +80,7 @@ import Units
   @Test(arguments: [true, false])
   mutating func runMovesButCleanupWaitsUntilItsHostReturnsOrIsForgotten(returns: Bool) throws {
     node.stepJob("f", ["lock", "work:lock", "unlock always", "tidy always", "mail always"]) {
-      $0.steps[3].undoes = ["work"]
+      ($0.mayMove, $0.steps[3].undoes) = (true, ["work"])
       $0.steps[4].undoesNothing = true
     }
     let id = node.enqueue("f")
@@ -152,7 +154,9 @@ import Units
     join("twin", host: "a")
     join("old", hasWorkspaces: false)
     node.stepJob("inner", ["deep"]) { $0.workspace = true }
-    node.stepJob("f", ["x", "each /results/x", "inner:x job"]) { $0.workspace = true }
+    node.stepJob("f", ["x", "each /results/x", "inner:x job"]) {
+      ($0.workspace, $0.steps[2].shareWorkspace) = (true, true)
+    }
     let id = node.enqueue("f")
     #expect(try [run(on: "old"), run(on: "a")] == ["", "x"])
     var workspace = try #require(leases.first?.launch?.sharedWorkspace)

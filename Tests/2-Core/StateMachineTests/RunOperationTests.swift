@@ -115,7 +115,9 @@ import Units
   }
 
   @Test func cancellingByFilterLetsTheCleanupFinish() throws {
-    var node = SingleNode.rollingOut(.commandSteps) { $0.steps[1].when = .always }
+    var node = SingleNode.rollingOut(.commandSteps) {
+      ($0.steps[1].when, $0.steps[1].undoesAll) = (.always, true)
+    }
     _ = try node.newExecution("f")
     node.complete(try node.startPart())
     let cleanup = try node.startPart()

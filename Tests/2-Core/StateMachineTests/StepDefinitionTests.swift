@@ -31,8 +31,8 @@ import Units
       {"name":"each","command":"each","needs":["try"],"when":"success","forEach":"/payload","parallel":1},
       {"name":"fail","command":"fail","needs":["each"],"retries":1},
       {"name":"next","command":"next","needs":["fail"]},
-      {"name":"undo","command":"undo","when":"failure"},
-      {"name":"tidy","command":"tidy","needs":["undo"],"when":"always"}]
+      {"name":"undo","command":"undo","when":"failure","undoes":"all"},
+      {"name":"tidy","command":"tidy","needs":["undo"],"when":"always","undoes":"all"}]
       """)
     let id = node.enqueue("f") { $0.payload = Bytes("[1,2]".utf8) }
     var rounds: [String] = []
@@ -63,7 +63,7 @@ import Units
   }
 
   @Test(arguments: [
-    ("steps", #""command":"x""#), ("steps", #""when":"always""#), ("steps", #""on":"a = b""#),
+    ("steps", #""command":"x""#), ("steps", #""when":"success""#), ("steps", #""on":"a = b""#),
     ("steps", #""allowFailure":true"#), ("steps", #""forEach":"/payload""#),
     ("steps", #""parallel":0"#), ("steps", #""timeout":"1s""#), ("steps", #""retries":0"#),
     ("target", #""canary":1"#), ("target", #""wavePercent":5"#), ("target", #""wave":"5%""#),

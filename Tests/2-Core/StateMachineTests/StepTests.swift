@@ -31,7 +31,7 @@ import Units
       ("a optional; b:a; undo failure", "a", "a | b", .completed),
       ("a optional; repair:a failure", "a", "a | repair", .completed),
       ("a; b:a; undo:b failure", "a", "a | undo", .failed),
-      ("a; undo:a failure; tell:undo", "", "a", .completed),
+      ("a; undo:a failure; tell:undo", "", "a | tell", .completed),
       ("a; end always; tell:end; last always", "", "a | end | tell | last", .completed),
       (
         "a; end:a always; b:end; last always; page failure", "b", "a | end | b | page | last",

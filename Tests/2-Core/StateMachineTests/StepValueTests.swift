@@ -50,7 +50,7 @@ import Units
   @Test(arguments: [
     ("params.env = dev AND payload.n > 1 AND backfill = false", true), ("params.env = prod", false),
     ("results.a.rows > 9 AND results.a.tags:x", true), ("results.b.rows:*", false),
-    ("payload.rows = 10 OR results.a.n = 2", false),
+    ("payload.rows = 10 OR results.a.rows = 2", false),
     ("outputs.a.n > 9 AND outputs.a.ok = true", true),
     (#"outputs.a.n = "10" AND outputs.a.name:web"#, true),
     ("outputs.a.none:* AND outputs.a.none != 1", false),
@@ -196,14 +196,14 @@ import Units
 
   @Test(
     arguments: [
-      ("", "", "3", #"{"n":3}"#), ("", "", "x", #"{"n":"x"}"#), (#"{"n":2}"#, "", "3", #"{"n":2}"#),
+      ("", "", "3", #"{"n":3}"#), ("", "", "x", #"{"n":"x"}"#), (#"{"n":2}"#, "", "3", #"{"n":3}"#),
       ("", #"{"n":1}"#, "3", #"{"n":1}"#),
       (
         #"{"event":"e","id":"x","offset":1,"time":"","source":"","payload":null}"#, "", "3",
         #""payload":{"n":3}}"#
       ),
     ] as [(String, String, String, String)])
-  mutating func anOutputReplacesOnlyTheDefaultOfAStepsJob(
+  mutating func anOutputReplacesEveryValueButThatOfTheStepsOwnPayload(
     run: String, own: String, output: String, expected: String
   ) throws {
     let schema = #"{"properties":{"n":{"type":"integer","x-variable":true,"default":1}}}"#

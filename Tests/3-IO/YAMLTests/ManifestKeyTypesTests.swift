@@ -1,7 +1,8 @@
 import Foundation
-import StateMachine
 import TestKit
 import Testing
+
+@testable import StateMachine
 
 /// Generates the table of key types, which lets `YAML` read manifests without importing `StateMachine`,
 /// and checks that the committed table is current.
@@ -19,7 +20,7 @@ import Testing
 
   private static var source: String {
     let rows = ManifestPart.allCases.flatMap { part in
-      part.keys.map { "    \"\(part).\($0.name)\": \(keyType(of: $0.value))," }
+      part.allKeys.map { "    \"\(part).\($0.name)\": \(keyType(of: $0.value))," }
     }
     return """
       // Generated from `ManifestPart`; do not edit. To update this file, run:

@@ -253,7 +253,7 @@ method(
         ),
         "orphan": Tested(
             "StateMachineTests/LibraryDeployTests.swift:"
-            "pruneThatOrphansWorkWarnsAndNeedsAFlagInAnEdition"
+            "pruneThatOrphansWorkWarnsAndNeedsAFlag"
         ),
         "prune": Acts(True, then=jobs),
         "owner": Acts(given={"prune": True}, then=jobs),

@@ -304,7 +304,8 @@ struct JobCreate: ClusterCommand {
         clusterctl job create reload --command 'systemctl reload "$service"' --param 'service=web|db'
         clusterctl job create release --step build --step test:build --step ship=deploy:test
         clusterctl job create restart --on role=web --target all --wave 25% --canary 1 \\
-          --step 'stop -- systemctl stop app' --step 'start when=always -- systemctl start app'
+          --step 'stop -- systemctl stop app' \\
+          --step 'start when=always undoes=stop -- systemctl start app'
       """)
 
   @OptionGroup var global: GlobalOptions

@@ -29,7 +29,7 @@ enum StepFlags {
         "invalid step '\(Table.cut(LogText.printable(text), to: 80))' for \(flag): \(error.message)",
         hint: """
           use a form such as build, test:build, 'ship=deploy:build,test {"to":"eu"}' or \
-          'tidy when=always -- rm -r build'; the options are \(FlowStep.optionForms)
+          'tidy when=always undoes=all -- rm -r build'; the options are \(FlowStep.optionForms)
           """, status: .usage)
     }
     if !step.on.isEmpty { step.on = try PlacementFlags.selector([step.on], "step on") }
