@@ -50,6 +50,7 @@ import Testing
       ("a cleanup job that lacked a value does not run first", .rewrites, 54),
       ("cleanup runs first in a requeue from an inner step", .rewrites, 566),
       ("a failed message does not end a run after its first cleanup", .rewrites, 949),
+      ("a migrated flow warns although no command shows its outputs", .release, 11),
       ("an upgraded job keeps skipping the steps after a skipped always step", .release, 140),
     ] as [(String, GraphCheck, UInt64)])
   func rareSituationsFollowTheRules(situation: String, check: GraphCheck, seed: UInt64) {

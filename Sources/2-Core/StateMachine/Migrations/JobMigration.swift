@@ -150,13 +150,17 @@ public struct JobMigration: Sendable {
     let passesValues =
       old.parameters != nil && !others.isEmpty
       || old.steps.contains { !$0.payload.isEmpty || !$0.forEach.isEmpty }
-    if old.inheritValues == false, writesOutputs && hasParameters || passesValues {
+    if old.inheritValues == false, old.steps.count > 1 && hasParameters || passesValues {
       marks.insert(.values)
     }
     let readsResults = old.steps.contains {
       (try? StepCondition(parsing: $0.condition))?[.results].isEmpty == false
     }
-    if old.strictOutputs == false, writesOutputs || readsResults { marks.insert(.outputs) }
+    // Two branches may write the same name, even if no command shows that.
+    let hasJoin = old.steps.contains { $0.needs.count > 1 }
+    if old.strictOutputs == false, writesOutputs || readsResults || hasJoin {
+      marks.insert(.outputs)
+    }
     if old.cleanupScope == .needs, old.steps.contains(where: \.maySkipAsCleanup) {
       marks.insert(.cleanup)
     }
