@@ -252,8 +252,7 @@ method(
             "StateMachineTests/LostUpdateTests.swift:setOfJobsIsAppliedOnlyAtItsExpectedVersions"
         ),
         "orphan": Tested(
-            "StateMachineTests/LibraryDeployTests.swift:"
-            "pruneThatOrphansWorkWarnsAndNeedsAFlag"
+            "StateMachineTests/LibraryDeployTests.swift:pruneThatOrphansWorkWarnsAndNeedsAFlag"
         ),
         "prune": Acts(True, then=jobs),
         "owner": Acts(given={"prune": True}, then=jobs),
