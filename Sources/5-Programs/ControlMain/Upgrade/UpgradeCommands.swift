@@ -11,7 +11,7 @@ struct UpgradeCheck: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "check", abstract: "List what the upgrade to this release will change.",
     discussion: """
-      Run the new release's clusterctl against the old cluster, or against a backup of any release. \
+      Use the new release to check the old cluster, or a backup of any release. \
       The command changes nothing. For each job, it lists the lines to set or remove in the job's \
       file, manifest or program, whether the next apply will be rejected, and what changes in any case.
 

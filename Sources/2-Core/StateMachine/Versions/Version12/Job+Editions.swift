@@ -45,8 +45,8 @@ extension Job {
     }
   }
 
-  /// Returns the job with or without the edition, with the keys that keep its behaviour there. It omits a key only
-  /// if the key cannot matter, whatever the jobs are that the steps run.
+  /// Returns the job with or without the edition, with the keys that keep its behaviour there. It omits
+  /// a key only if the key cannot matter, whatever the jobs are that the steps run.
   ///
   /// - Parameter jobs: finds the jobs that the steps run. Only removing an edition needs them, because
   ///   they decide the unset keys of steps in edition 2027.
