@@ -289,8 +289,6 @@ public struct VersionRule: Sendable {
   public static let jointLogs = VersionRule(since: .v10)
   /// A command can run once, with a temporary job.
   public static let oneOffCommands = VersionRule(since: .v10)
-  /// An imported job records where it came from.
-  public static let importRecords = VersionRule(since: .v10)
 
   // MARK: Version 11
 
