@@ -46,7 +46,8 @@ import Units
   }
 
   @Test func changedFieldsAreListedInAFixedOrder() {
-    let (base, other) = (JobValidationTests.base, JobValidationTests.other)
+    let base = JobValidationTests.base
+    let other = JobValidation.normalized(JobValidationTests.other, at: StateMachine.newestVersion)
     #expect(JobValidation.changed(base, other) == JobValidationTests.fields)
     // A job without the field is enabled.
     var enabled = base

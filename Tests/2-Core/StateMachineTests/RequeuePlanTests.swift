@@ -67,6 +67,7 @@ import Units
     var from = ""
     var listed: String
     var ran: String
+    var version = StateMachine.newestVersion
   }
 
   static let rows: [Row] = [
@@ -97,12 +98,14 @@ import Units
       steps: ["a", "b /results/a"], failing: "b=2", listed: "b:unfinished b/#2:unfinished",
       ran: "b=2"),
     Row(steps: ["a", "b /results/a"], from: "b", listed: "b:requested", ran: "b=1 b=2"),
+    // Later versions keep the completed items; see `RepeatRuleTests`.
     Row(
       steps: ["a", "b /results/a", "c always"], undoes: ["a"], failing: "b=2",
-      listed: "a:undone b:follows c:follows", ran: "a | b=1 b=2 | c"),
+      listed: "a:undone b:follows c:follows", ran: "a | b=1 b=2 | c", version: 12),
   ]
 
   @Test(arguments: rows) mutating func requeueRunsWhatItsDryRunListed(_ row: Row) throws {
+    node.machine.version = row.version
     #expect(create(row.steps, undoes: row.undoes).failure == nil)
     let id = try run(failing: [row.failing])
     #expect(try requeue(id, from: row.from) == [row.listed, row.ran])

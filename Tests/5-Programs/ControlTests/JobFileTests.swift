@@ -38,7 +38,7 @@ import Units
   }
 
   @Test func exportKeepsEveryFieldAndApplyThenChangesNothing() throws {
-    let job = try full(Job.self, skips: ["schedule", "retry.jitter_percent"])
+    let job = try full(Job.self, skips: ["schedule", "retry.jitter_percent", "edition"])
     let binary = try full(Schedule.self, skips: ["cron", "at_time"])
     var plain = try full(Schedule.self, skips: ["content_type", "zone"])
     (plain.name, plain.timing, plain.enabled, plain.zone) = ("a", .cron("@daily"), false, "UTC")
