@@ -94,7 +94,7 @@ import YAML
 
   @Test func everySpellingOfEveryFieldOfAJob() throws {
     for field in FieldTable.job.leaves {
-      guard let key = field.manifest?.key else { continue }
+      guard let key = field.manifest?.key, !key.isRemoved else { continue }
       var base = Self.contexts[field.path] ?? Self.contexts[field.path.topLevelField] ?? [:]
       if FieldTable.listening.contains(where: { $0.path == field.path }) {
         base["event"] = #""a.b""#
@@ -107,7 +107,8 @@ import YAML
         #expect(throws: Never.self, "\(job)") { specs.insert(try expectSame(job)) }
       }
       #expect(specs.count == 1, "\(field.path)")
-      #expect(field.path == "schedule" || specs.first?.job[field.path] != nil, "\(field.path)")
+      let isShown = !["schedule", "edition"].contains(field.path)
+      #expect((specs.first?.job[field.path] != nil) == isShown, "\(field.path)")
     }
   }
 
