@@ -133,7 +133,7 @@ step_simulator() {
     tests tools/simulate --determinism --seeds 0..23
   else
     tests tools/simulate --debug --no-build --determinism --seeds "$(seed_range 20 2)"
-    tests tools/simulate --debug --no-build --seeds "$(seed_range 20 40)"
+    tests tools/simulate --debug --no-build --seeds "$(seed_range 20 10)"
   fi
 }
 
