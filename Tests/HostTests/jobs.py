@@ -26,7 +26,9 @@ setsid sh -c 'while echo more; do sleep 1; done' & echo $! >daemon"""
 @functools.cache
 def define_jobs() -> None:
     for name, (limits, command) in JOBS.items():
-        cluster().ctl(f"job create {name} --lost-limit 1 {limits}", "--command", command)
+        cluster().ctl(
+            f"job create {name} --lost-limit 1 {limits}", "--no-stop-on-error", "--command", command
+        )
 
 
 def seconds(duration: str) -> float:
@@ -67,13 +69,20 @@ class HostTest(unittest.TestCase):
     def assert_daemon_outlives(self, sh, host: str, home: str, group: str, restarts) -> None:
         """A watchdog's daemon survives each of the `restarts`, and leaves nothing behind at its end."""
         job, groups = f"watchdog-{host}", f"/sys/fs/cgroup{group}"
-        cluster().ctl(f"job create {job} --keep-background --memory 64MiB", "--command", WATCHDOG)
+        cluster().ctl(
+            f"job create {job} --keep-background --memory 64MiB",
+            "--no-stop-on-error",
+            "--command",
+            WATCHDOG,
+        )
         self.complete(job, host)
         daemon = sh(f"cat {home}/daemon").strip()
         self.addCleanup(sh, f"rm {home}/daemon")
         self.assertRegex(sh(f"cat /proc/{daemon}/cgroup"), rf"^0::{group}/carillon-background-\d+$")
         show = "cat /sys/fs/cgroup$(cut -d: -f3 /proc/self/cgroup)/memory.max >&3"
-        cluster().ctl(f"job create limit-{host} --memory 64MiB", "--command", show)
+        cluster().ctl(
+            f"job create limit-{host} --memory 64MiB", "--no-stop-on-error", "--command", show
+        )
         for restart in restarts:
             restart()
             self.complete(job, host)
