@@ -19,7 +19,8 @@ import Units
     node.send(.createJob, CreateJobRequest(job: job))
     let id = try node.newExecution("a")
     #expect(node.placeAll().isEmpty)
-    #expect(node.machine.liveExecution(id)?.waiting?.detail.contains("clusterd 0.4.0") == true)
+    #expect(
+      node.machine.liveExecution(id)?.waiting?.detail.contains("only clusterd's workers") == true)
     node.send(
       .setCapabilities, Capabilities(features: ["commands", feature.rawValue]), session: session)
     #expect(node.placeAll() == ["a@h"])

@@ -110,7 +110,7 @@ import Units
     }
     let id = node.enqueue("a") ?? .none
     node.propose(.grant, GrantCommand(pairs: [.init(execution: id, session: session)]).encoded())
-    #expect(node.machine.liveExecution(id)?.waiting?.detail.contains("clusterd 0.3.0") == true)
+    #expect(node.machine.liveExecution(id)?.waiting?.detail.contains("still starting") == true)
     node.send(.setCapabilities, Capabilities(features: ["processes"]), session: session)
     #expect(node.machine.liveExecution(id)?.waiting?.detail.contains(words) == true)
     let queue = node.query(.getQueue, GetQueueRequest(queue: "default")).message(Queue.self)

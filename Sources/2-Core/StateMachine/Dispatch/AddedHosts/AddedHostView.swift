@@ -29,7 +29,7 @@ extension Rendering {
     if reason == .noWorker {
       let selector = host.workerSelector.map { ", match '\($0.text)'," } ?? ""
       return """
-        no connected worker can serve host '\(host.name)': a worker of release 0.5.0 or later must \
+        no connected worker can serve host '\(host.name)': a worker must \
         offer the launcher '\(host.connection.launcher)'\(selector) and have an unrestricted worker role
         """
     }

@@ -196,8 +196,8 @@ extension Rendering {
         "'\($0.name)'" + ($0.version.isEmpty ? "" : " (\($0.version))")
       }
       return
-        "handler '\(definition.handler)' is a \(runtime.rawValue) function and needs a worker of "
-        + "release 0.3.0 or later with \(runtime.programs) in its handlers' PATH; "
+        "handler '\(definition.handler)' is a \(runtime.rawValue) function and needs one of "
+        + "clusterd's workers with \(runtime.programs) in its handlers' PATH; "
         + "\(workerList(names)) \(names.count == 1 ? "does" : "do") not meet these requirements"
     }
     let queue = machine.queues[live.queue].name

@@ -114,25 +114,24 @@ extension Rendering {
         """
     case .feature(.keepBackground):
       return """
-        cannot keep background processes, which requires clusterd 0.4.0 or later without \
+        cannot keep background processes: only clusterd's workers can, and not with \
         --worker-isolation sandbox
         """
-    case .feature(.reuse): return "cannot reuse processes, which requires clusterd 0.4.0 or later"
-    case .feature(.workspace): return "has no workspaces, which require clusterd 0.5.0 or later"
+    case .feature(.reuse): return "cannot reuse processes: only clusterd's workers can"
+    case .feature(.workspace): return "has no workspaces: only clusterd's workers do"
     case .feature(.parameters):
-      return "does not support parameters, which require clusterd 0.4.0 or later"
+      return "does not support parameters: only clusterd's workers do"
     case .feature(.successExitCodes):
-      return "does not support success exit codes, which require clusterd 0.4.0 or later"
+      return "does not support success exit codes: only clusterd's workers do"
     case .feature(let feature) where session.capabilities.features.isEmpty:
-      return
-        """
-        does not declare the feature '\(feature.rawValue)': it is still starting, or is not \
-        clusterd 0.3.0 or later
+      return """
+        does not declare the feature '\(feature.rawValue)': it is still starting, or is not one of \
+        clusterd's workers
         """
     case .feature(.commands): return "does not accept command jobs"
     case .feature(.launch): return "cannot set environment variables, a working directory or a user"
     case .feature(.secrets): return "does not support secrets"
-    case .feature(.outputs): return "does not support the outputs of steps: upgrade it"
+    case .feature(.outputs): return "does not support the outputs of steps"
     case .feature(.masking): return "does not support log masking"
     case .feature(.sandbox):
       return "cannot create a sandbox on its host; see the worker's log for the reason"
