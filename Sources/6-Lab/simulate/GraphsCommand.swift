@@ -6,7 +6,7 @@ struct GraphsCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "graphs",
     abstract:
-      "Run random graphs of steps, and compare them with a model, their rewrites and release 0.5.0."
+      "Run random graphs of steps, and compare them with a model, their rewrites and their migration."
   )
 
   @Option(help: "The first seed.") var first: UInt32 = 0

@@ -36,7 +36,7 @@ import Testing
       ])
   }
 
-  @Test func aMigratedFlowChangesOnlyIfItWarns() {
+  @Test func aMigratedFlowChangesOnlyAsItsWarningsSay() {
     expectSuccess(
       of: .release, seeds: [0, 2, 16, 22, 27, 30, 61],
       reaching: ["sameToTheEnd", "inheritValues", "strictOutputs", "cleanupScope"])

@@ -164,6 +164,10 @@ public struct JobMigration: Sendable {
     if old.cleanupScope == .needs, old.steps.contains(where: \.maySkipAsCleanup) {
       marks.insert(.cleanup)
     }
+    let readsList = old.steps.contains {
+      $0.listStep != nil && !$0.isCleanup && $0.repeatOnChange != true
+    }
+    if old.repeatOnChange == false, readsList { marks.insert(.lists) }
     let hasLauncher = !old.launcher.isEmpty || old.steps.contains { !$0.launcher.isEmpty }
     if old.interruptionUsesRetry == true, hasLauncher, old.retry?.onLost != .fail {
       marks.insert(.interruptions)
@@ -179,6 +183,13 @@ public struct JobMigration: Sendable {
       return !job.handler.isEmpty || FlowStep(command: job.command).mentionsOutputFile
         || mayWriteOutputs(job.steps, &seen)
     }
+  }
+}
+
+extension FlowStep {
+  /// Whether the step of a flow with a workspace stays on the run's host only if it has `shareWorkspace`.
+  public func leavesHostWithoutSharing(running job: Job) -> Bool {
+    shareWorkspace == nil && on.isEmpty && job.workspace && spread ?? job.choosesWorkers
   }
 }
 

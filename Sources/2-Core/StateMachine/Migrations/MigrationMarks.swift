@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// What the migration of a job leaves for its owner to review. The raw values are stored.
+/// The results of a job's migration that its owner has to review. The raw values are stored.
 public struct MigrationMarks: OptionSet, Hashable, Sendable {
   public let rawValue: UInt32
 
@@ -16,6 +16,7 @@ public struct MigrationMarks: OptionSet, Hashable, Sendable {
   public static let gainedRetries = Self(rawValue: 1 << 4)
   public static let interruptions = Self(rawValue: 1 << 5)
   public static let integers = Self(rawValue: 1 << 6)
+  public static let lists = Self(rawValue: 1 << 7)
   public static let changes = Self(rawValue: 0xFFFF)
 
   // The keys that keep the job off further hosts. A new definition must state them.
@@ -70,6 +71,13 @@ public struct MigrationMarks: OptionSet, Hashable, Sendable {
       """
       the job's steps have the retries that were on the step which runs this job, also when the job \
       runs alone: remove them from any step that must not be retried
+      """
+    ),
+    (
+      .lists, "repeatOnChange",
+      """
+      if a requeue repeats the step that writes a list, it keeps the completed items that are still in \
+      that list: to repeat them, add their step to the undoes of the cleanup step
       """
     ),
     (

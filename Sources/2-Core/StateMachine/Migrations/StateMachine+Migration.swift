@@ -118,11 +118,10 @@ extension StateMachine {
       throw .badLaunch(field, rule: .reachesSSHHosts, text: definition.name)
     }
     guard marks.contains(.keptOnRunsHost), new.workspace else { return }
-    for (index, step) in new.steps.enumerated()
-    where step.runsJob && step.shareWorkspace == nil && step.on.isEmpty {
+    for (index, step) in new.steps.enumerated() where step.runsJob {
       guard old.steps.contains(where: { $0.name == step.name && $0.shareWorkspace == true }),
-        let other = jobs.slot(nameOrID: step.jobName).map(currentMessage), other.workspace,
-        step.spread ?? other.choosesWorkers
+        let other = jobs.slot(nameOrID: step.jobName).map(currentMessage),
+        step.leavesHostWithoutSharing(running: other)
       else { continue }
       let key = isManifest ? "shareWorkspace" : "share_workspace"
       let field = FlowCheck.field(path + (isManifest ? "/steps" : ".steps"), index, key)

@@ -1,6 +1,6 @@
 internal import Control
 
-/// What to use instead of the commands and flags that the previous release had.
+/// The replacements for the previous release's commands and flags that have been removed.
 enum RemovedNames {
   private static let replacements = [
     "job upgrade":

@@ -37,7 +37,7 @@ struct JobFinding: Hashable {
 // MARK: Keys
 
 extension JobFinding {
-  /// What happens if a definition lacks a key that the migration adds.
+  /// The consequence of omitting each key that the migration adds.
   private static let effects = [
     "stopOnError": "a command stops at its first failed line",
     "mayMove": "a run waits for its host, instead of moving to another",
@@ -155,9 +155,7 @@ extension JobFinding {
     }
     guard job.marks.contains(.keptOnRunsHost) else { return found }
     for (step, other) in zip(job.old.steps, job.stepJobs) {
-      guard let other, other.workspace, step.shareWorkspace == nil, step.on.isEmpty,
-        step.spread ?? other.choosesWorkers
-      else { continue }
+      guard let other, step.leavesHostWithoutSharing(running: other) else { continue }
       let text =
         "the step \(step.name) would leave the run's host, and does not state shareWorkspace"
       found.append(JobFinding(kind: .rejected, key: "shareWorkspace", step: step.name, text: text))

@@ -2,7 +2,7 @@ internal import Control
 internal import Messages
 internal import StateMachine
 
-/// What `upgrade check` knows about a cluster.
+/// The records that `upgrade check` has read from a cluster or a backup.
 struct UpgradeInput {
   /// The cluster or the backup, in words.
   var origin = ""
@@ -22,7 +22,7 @@ struct UpgradeInput {
 
   var isUpgraded: Bool { machineVersion >= StateMachine.newestVersion }
 
-  /// Each job with what the raise of the machine version makes of it, sorted by name.
+  /// Each job with the result of its migration, sorted by name.
   var migratedJobs: [MigratedJob] {
     let listeners = Dictionary(modules.flatMap(\.listeners).map { ($0.job, $0) }) { $1 }
     let declared = Set(modules.flatMap(\.declaredJobs))

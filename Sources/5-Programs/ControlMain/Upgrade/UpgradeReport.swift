@@ -1,7 +1,7 @@
 internal import Messages
 internal import Units
 
-/// What the upgrade to this release will change.
+/// The changes that the upgrade to this release will make.
 struct UpgradeReport {
   struct Entry {
     var name: String

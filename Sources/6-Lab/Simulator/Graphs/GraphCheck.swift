@@ -8,7 +8,7 @@ package enum GraphCheck: String, CaseIterable, Sendable {
   case model
   /// Rewriting a flow changes nothing.
   case rewrites
-  /// A flow that the upgrade has migrated behaves as before, or warns that it has changed.
+  /// A flow that the upgrade has migrated behaves as before, apart from the changes that it warns about.
   case release
 
   package struct Report {
@@ -61,12 +61,37 @@ package enum GraphCheck: String, CaseIterable, Sendable {
     let raised = script.play(graph, version: releasedVersion, raises: .duringRun, mutations)
     report.compare(old.runs(before: 1), raised, after: "an upgrade during the run")
     let new = script.play(graph, version: releasedVersion, raises: .beforeRun, mutations)
-    let isSame = old.events == new.events
-    report.cases = Set(new.warnings + (isSame ? ["sameToTheEnd"] : []))
-    // A warning excuses a difference, but not a run that is stuck.
-    let expected = new.warnings.isEmpty ? old : new
-    report.compare(expected, new, after: "an upgrade")
+    var announced = graph
+    for job in new.jobs {
+      let keys = job.codedWarnings.filter { $0.code == .changedByUpgrade }.flatMap(\.subjects)
+      for key in keys { announced.jobs[job.name]?.makeChange(announcedBy: key, in: job) }
+      report.cases.formUnion(keys)
+    }
+    if old.events == new.events { report.cases.insert("sameToTheEnd") }
+    let expected = script.play(announced, version: releasedVersion, mutations)
+    report.compare(expected, new, after: "an upgrade, beyond its warnings")
     return report
+  }
+}
+
+extension Job {
+  /// Gives a job of the previous machine version the one change that a warning of `migrated` announces.
+  fileprivate mutating func makeChange(announcedBy key: String, in migrated: Job) {
+    switch key {
+    case "inheritValues": inheritValues = true
+    case "strictOutputs": strictOutputs = true
+    case "repeatOnChange":
+      repeatOnChange = true
+      for index in steps.indices { steps[index].repeatOnChange = false }
+    case "cleanupScope":
+      cleanupScope = .run
+      // The steps after a skipped cleanup step get the keys that keep them skipped.
+      for (index, new) in migrated.steps.enumerated() where !steps[index].isCleanup {
+        (steps[index].when, steps[index].undoesNothing) = (new.when, new.undoesNothing)
+        (steps[index].needs, steps[index].condition) = (new.needs, new.condition)
+      }
+    default: break
+    }
   }
 }
 

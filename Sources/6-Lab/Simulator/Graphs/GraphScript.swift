@@ -35,8 +35,8 @@ struct GraphScript {
     var failsEarly = false
     /// The first requeue that repeats work because its workspace or its host is gone.
     var restart: Int?
-    /// The keys that the jobs' warnings about the upgrade name.
-    var warnings: [String] = []
+    /// The jobs as the cluster shows them when the first run starts.
+    var jobs: [Job] = []
 
     func runs(before run: Int?) -> Trace {
       Trace(events: events.filter { $0.run < run ?? .max }, history: history, violation: violation)
@@ -67,10 +67,9 @@ struct GraphScript {
       cluster.reload()
     }
     var (events, id, trace) = ([Event](), cluster.enqueue(), Trace(failsEarly: losesHost))
-    trace.warnings = graph.jobs().flatMap { job -> [Warning] in
-      let answer = cluster.node.answer(.getJob, GetJobRequest(job: job.name)) ?? []
-      return (try? Job(decoding: answer))?.codedWarnings ?? []
-    }.filter { $0.code == .changedByUpgrade }.flatMap(\.subjects)
+    trace.jobs = graph.jobs().compactMap { job in
+      cluster.node.answer(.getJob, GetJobRequest(job: job.name)).flatMap { try? Job(decoding: $0) }
+    }
     for run in 0..<(raises == .duringRun ? 1 : 3) {
       if run > 0 {
         let from = draw(4, "from \(run)") == 0 ? steps[draw(steps.count, "step \(run)")] : ""

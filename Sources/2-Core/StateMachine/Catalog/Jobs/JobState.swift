@@ -31,7 +31,7 @@ struct JobState: Sendable {
   var isAttached = false
   /// The owner that a client set when it applied a set of jobs, or empty.
   var owner = ""
-  /// What the upgrade has left for the job's owner to review.
+  /// Empty unless the upgrade has changed the job, or guards one of its keys.
   var migration: MigrationMarks = []
   /// Oldest first.
   var renames: [JobRename] = []

@@ -84,7 +84,8 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
         "A version label for display. It does not have to be unique."),
       description,
       ManifestKey(
-        "edition", ManifestValue<UInt32>.edition.kind, "2027", "Optional, as in a job.", since: .v12
+        "edition", ManifestValue<UInt32>.edition.kind, "2027",
+        "The `edition` of all jobs and listeners.", since: .v12
       ),
       ManifestKey(
         "capabilities", .object(.capabilities), "none",
