@@ -28,7 +28,7 @@ import Units
     return (nil, shared.achieved)
   }
 
-  @Test(arguments: [1, 3, 4] as [UInt64]) func teamsDoNotReachEachOther(seed: UInt64) throws {
+  @Test(arguments: [1, 3, 4, 6] as [UInt64]) func teamsDoNotReachEachOther(seed: UInt64) throws {
     let (found, achieved) = try violation(seed: seed)
     try #require(found == nil)
     let expected: Set = [

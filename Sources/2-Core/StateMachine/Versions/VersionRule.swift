@@ -462,6 +462,8 @@ public struct VersionRule: Sendable {
   /// Every job has the defaults of edition 2027, and the raise converts the stored ones. See
   /// `JobMigration`.
   public static let oneSetOfDefaults = VersionRule(since: .v13)
+  /// A team's boundary also holds for the form of a batch that only versions without teams propose.
+  public static let boundedEarlyBatches = VersionRule(since: .v13)
 }
 
 extension UInt32 {

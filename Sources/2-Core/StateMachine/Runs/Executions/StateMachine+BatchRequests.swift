@@ -147,6 +147,9 @@ extension StateMachine {
       guard !item.validateOnly else {
         throw .meaningless("\(path)validate_only")
       }
+      if version.follows(.boundedEarlyBatches) {
+        try checkEffects(of: new, in: item.queue, by: .principal(command.principal))
+      }
       if let holder = holder(of: new) { try refuseDuplicate(item, holder) }
       // The whole batch counts against the queue's depth, including the items that go to other
       // queues.
