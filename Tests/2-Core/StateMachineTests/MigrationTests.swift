@@ -49,8 +49,12 @@ import Units
     return node.send(.applyModule, ApplyModuleRequest(manifest: Bytes(text.utf8), enable: true))
   }
 
-  private func rule(of outcome: CommandOutcome) -> LaunchRule? {
-    if case .refused(.badLaunch(_, let rule, _)) = outcome { rule } else { nil }
+  /// The keys that a rejected definition omits.
+  private func omitted(_ outcome: CommandOutcome) -> [String]? {
+    guard case .refused(.badLaunch(_, .omitsKeptKeys, let text)) = outcome else { return nil }
+    return text.split(separator: "\n").dropFirst().map {
+      $0.split(separator: "\t").joined(separator: " ")
+    }
   }
 
   @Test(
@@ -59,6 +63,7 @@ import Units
       ["a", "b:a", "c when=always"], ["x=sub retries=2"], ["x=sub retries=1", "y=sub:x retries=1"],
       ["a", "b:a when=failure undoes=none", "c:b", "d:c"],
       ["a allow-failure", "b:a when=failure undoes=none", "c:b", "d:c"],
+      ["a", "b", "c:b when=failure"], ["a", "b", "c:a when=failure"],
       ["a", #"b:a when=always undoes=none condition="backfill = true""#, "c:b"],
     ], [[], ["a"], ["one"], ["two"]])
   mutating func aMigratedFlowRunsAsBefore(steps: [String], failing: Set<String>) throws {
@@ -81,7 +86,7 @@ import Units
     node.tick(after: .seconds(5))
     try raise()
     let after = try #require(node.shownJob("f"))
-    #expect(after.version == 2 && after.stopOnError == false && after.edition == nil)
+    #expect(after.version == 2 && after.stopOnError == false && after.edition == 2027)
     #expect(after.updateTime == before.updateTime && warnings() == [])
     #expect(node.shownJob("current")?.version == 1)
     let history = node.query(.listJobVersions, ListJobVersionsRequest(job: "f"))
@@ -168,7 +173,7 @@ import Units
     node.revise("j", "priority") { $0.priority = 1 }
     #expect(apply(job, isComparison: true).isSuccess)
     for outcome in [apply(job), node.send(.updateJob, UpdateJobRequest(job: job))] {
-      #expect(isGuarded ? rule(of: outcome) == .reachesSSHHosts : outcome.isSuccess)
+      #expect(isGuarded ? omitted(outcome) == ["sshHosts false"] : outcome.isSuccess)
     }
     for stated: Bool? in [false, true, nil] {
       job.sshHosts = stated
@@ -176,12 +181,60 @@ import Units
     }
   }
 
+  @Test(
+    arguments: [("a\nb", nil, true), ("a\nb", true, false), ("a", nil, false)]
+      as [(String, Bool?, Bool)])
+  mutating func aFileMustStateAKeptKeyThatStillMatters(
+    command: String, stated: Bool?, isRejected: Bool
+  ) throws {
+    var job = Job(name: "j", command: "a\nb")
+    #expect(apply(job).isSuccess)
+    try raise()
+    (job.command, job.stopOnError) = (command, stated)
+    #expect(omitted(apply(job)) == (isRejected ? ["stopOnError false"] : nil))
+    #expect(node.shownJob("j")?.stopOnError == (isRejected ? false : stated))
+    try node.expectSameAfterRestart()
+  }
+
+  @Test mutating func aParameterStillHidesAnOutputOfTheSameName() throws {
+    try bench.define(
+      "f", ["a -- echo version=1 >> $CARILLON_OUTPUT", "b:a -- echo $version"],
+      params: ["version=2"])
+    bench.outputs = ["a": "version=1"]
+    for isRaised in [false, true] {
+      if isRaised { try raise() }
+      _ = try bench.start()
+      try bench.run()
+      #expect(bench.values("b") == "version=2")
+    }
+  }
+
+  @Test(arguments: ["", " undoes=a"])
+  mutating func aFailureStepThatNeedsOnlySomeStepsIsNamed(undoes: String) throws {
+    try bench.define("f", ["a", "b", "undo:a when=failure" + undoes])
+    try raise()
+    let named = node.shownJob("f")?.codedWarnings.filter { $0.message.contains("step 'undo'") }
+    #expect(named?.map(\.subjects) == [["cleanupScope"]])
+    #expect(node.shownJob("f")?.steps[2].undoesNothing == undoes.isEmpty)
+  }
+
+  @Test mutating func aSubFlowsRollbackKeepsTheRetriesOfItsCaller() throws {
+    try bench.define("sub", ["one"])
+    try bench.define("f", ["x=sub retries=2"])
+    bench.failing = ["one"]
+    let before = try trace()
+    try raise()
+    node.revise("sub", "description") { $0.description = "later" }
+    #expect(node.rollBack("sub", to: 1).isSuccess)
+    #expect(try trace() == before)
+  }
+
   @Test mutating func theJobOfAStepIsGuardedIfItsFlowOnlyExcludesHosts() throws {
     try bench.define("part")
     try bench.define("f", ["x=part"]) { $0.placement = Placement(required: "role != db") }
     try raise()
     #expect(node.shownJob("part")?.sshHosts == false)
-    #expect(rule(of: apply(Job(name: "part", command: "true"))) == .reachesSSHHosts)
+    #expect(omitted(apply(Job(name: "part", command: "true"))) == ["sshHosts false"])
   }
 
   @Test mutating func aStepLeavesTheWorkspaceOnlyOnceItsDefinitionSaysSo() throws {
@@ -189,7 +242,9 @@ import Units
     var flow = Job(name: "f", steps: [FlowStep(name: "far")], workspace: true)
     #expect(apply(flow).isSuccess)
     try raise()
-    #expect(rule(of: apply(flow)) == .leavesRunsHost)
+    #expect(omitted(apply(flow)) == ["mayMove true", "far spread true", "far shareWorkspace true"])
+    (flow.mayMove, flow.steps[0].spread) = (true, true)
+    #expect(omitted(apply(flow)) == ["far shareWorkspace true"])
     for stated: Bool? in [true, false, nil] {
       flow.steps[0].shareWorkspace = stated
       #expect(apply(flow).isSuccess)
@@ -203,8 +258,11 @@ import Units
     try raise()
     #expect(node.send(.enableModule, EnableModuleRequest(module: "m")).isSuccess)
     #expect(node.shownJob("j")?.stopOnError == false && node.shownJob("j")?.version == 2)
-    #expect(rule(of: deploy(job.replacing("KEYS", with: ""), release: 2)) == .reachesSSHHosts)
-    #expect(deploy(job.replacing("KEYS", with: #","sshHosts":false"#), release: 3).isSuccess)
+    let unchanged = deploy(job.replacing("KEYS", with: ""), release: 2)
+    #expect(omitted(unchanged) == ["stopOnError false", "sshHosts false"])
+    let stated = #","sshHosts":false,"stopOnError":false"#
+    #expect(deploy(job.replacing("KEYS", with: stated), release: 3).isSuccess)
+    #expect(deploy(job.replacing("KEYS", with: #","sshHosts":false"#), release: 4).isSuccess)
     #expect(node.shownJob("j")?.stopOnError == nil && node.shownJob("j")?.sshHosts == false)
     try node.expectSameAfterRestart()
   }
@@ -230,12 +288,13 @@ import Units
         node.send(.applyModule, try #require(read.message(ApplyModuleRequest.self))).isSuccess)
     }
     let migrated = definitions()
-    let newer = #"{"name":"sub","command":"a\nb"},{"name":"f","command":"x","sshHosts":false}"#
+    let newer =
+      #"{"name":"new","command":"a\nb"},{"name":"sub","command":"a"},{"name":"f","command":"x"}"#
     #expect(deploy(newer, release: 2).isSuccess)
     try rollBack()
     #expect(definitions().map(\.?.effectiveMessage) == migrated.map(\.?.effectiveMessage))
     try rollBack()
-    #expect(node.shownJob("sub")?.command == "a\nb" && node.shownJob("sub")?.stopOnError == nil)
+    #expect(node.shownJob("new")?.command == "a\nb" && node.shownJob("new")?.stopOnError == nil)
   }
 
   @Test(arguments: [(8_000_000, 64_000_000), (500, 500)] as [(UInt64, UInt64)])

@@ -44,7 +44,7 @@ import Units
       ([Job(name: "a", command: "true")], []),
       ([Job(name: "a", command: Self.script, edition: 2027)], []),
       ([Job(name: "a", command: Self.script, stopOnError: false)], []),
-      ([Job(name: "a", command: Self.script)], ["SET stopOnError false"]),
+      ([Job(name: "a", command: Self.script)], ["SET stopOnError false", "REJECTED stopOnError"]),
       (
         [Job(name: "a", target: Target(mode: .all), command: "true")],
         ["SET sshHosts false", "REJECTED sshHosts"]
@@ -67,7 +67,7 @@ import Units
       (
         [Job(name: "a", steps: [first, cleanup], mayMove: true)],
         [
-          "SET first repeatOnChange false", "SET tidy repeatOnChange false",
+          "SET first repeatOnChange false",
           #"SET tidy undoes "all""#, "REJECTED tidy undoes",
         ]
       ),
@@ -75,14 +75,14 @@ import Units
         [Job(name: "a", steps: [caller]), inner],
         [
           "SET mayMove true", "REMOVE call retries 2", "SET call spread true",
-          "SET call repeatOnChange false",
+          "SET call repeatOnChange false", "REJECTED mayMove", "REJECTED spread",
         ]
       ),
       (
         [Job(name: "a", steps: [plainCall], workspace: true, mayMove: true), placed],
         [
           "SET call spread true", "SET call shareWorkspace true", "SET call repeatOnChange false",
-          "REJECTED call shareWorkspace",
+          "REJECTED shareWorkspace", "REJECTED spread",
         ]
       ),
       ([Job(name: "a", command: "true", launcher: "docker")], ["CHANGES interruptionUsesRetry"]),
@@ -141,6 +141,7 @@ import Units
       ({ $0.workers = [Worker(name: "w", softwareVersion: "0.6.0")] }, [], false),
       ({ $0.modules = [disabled] }, ["UNREAD_MODULES"], true),
       ({ $0.jobs["a"] = Self.task() }, ["DJANGO_OPTIONS"], true),
+      ({ $0.hasSSHHosts = true }, ["SSH_HOSTS"], false),
       ({ $0.settings.idempotencyKeys = 8_000_000 }, ["IDEMPOTENCY_KEYS"], false),
       ({ $0.settings.scheduledDeadLetters = 1_000_000 }, ["SCHEDULED_DEAD_LETTERS"], false),
       ({ $0.jobs["a"] = idle }, ["FIELDS_WITHOUT_EFFECT"], false),

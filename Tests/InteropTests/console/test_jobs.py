@@ -27,7 +27,6 @@ class Jobs(ConsoleTest):
         job = self.site.get("/jobs/sweep")
         made = job["retries"], job["labels"], job["config"]
         self.assertEqual(made, (1, {"team": "ops"}, {"depth": 2}))
-        self.assertNotIn("edition", job)
 
         self.sees("cluster default")
 

@@ -123,7 +123,7 @@ class Fields(unittest.TestCase):
         stored = self.api("GetJob", job=w.job)
         for edition in 0, 2027:
             answer = self.api("UpdateJob", job=w.definition(edition=edition))
-            self.assertEqual((answer["version"], answer.get("edition")), (stored["version"], None))
+            self.assertEqual((answer["version"], answer.get("edition")), (stored["version"], 2027))
             self.api("RunCommand", command="true", edition=edition, validate_only=True)
         with self.assertRaisesRegex(Refused, "INVALID_ARGUMENT.*edition"):
             self.api("UpdateJob", job=w.definition(edition=2026))

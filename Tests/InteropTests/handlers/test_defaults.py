@@ -103,8 +103,8 @@ class Defaults(NodeCase):
         self.ctl("job", "create", "flags", "--edition", "2027", "--command", "true")
         for number in 0, 2027:
             job = {"name": f"api{number}", "command": "true", "edition": number}
-            self.assertNotIn("edition", self.api.ok("POST", "/jobs", job))
-        for words in ["export"], ["get", "flags"], ["get", "api2027", "-o", "json"]:
+            self.assertEqual(self.api.ok("POST", "/jobs", job)["edition"], 2027)
+        for words in ["export"], ["get", "flags"], ["get", "api0"]:
             self.assertNotIn("edition", self.ctl("job", *words).stdout)
 
     def test_no_other_edition_exists(self):

@@ -22,7 +22,7 @@ KEYS: dict[str, dict[str, Record]] = {
     "flows": {"load": MOVES | STOPS, "nightly": MOVES},
     "editions": {"plain": MOVES | STOPS},
 }
-# The keys that its steps gain. Every step of such a flow also gets `repeat_on_change: false`.
+# The keys that its steps gain. Every step but a cleanup step also gets `repeat_on_change: false`.
 STEP_KEYS: dict[str, dict[str, dict[str, Record]]] = {
     "features": {"release": {"build": SPREAD, "ship": SPREAD}},
     "runs": {
@@ -71,11 +71,13 @@ def migrate_job(job: Record, archive: str) -> None:
     for step in job.get("steps", []):
         if not had_edition:
             step |= STEP_KEYS.get(archive, {}).get(name, {}).get(without_copy(step["name"]), {})
-        if not had_edition or job.get("repeat_on_change") is False:
+        is_cleanup = step.get("when") in ("FAILURE", "ALWAYS")
+        if not is_cleanup and (not had_edition or job.get("repeat_on_change") is False):
             step["repeat_on_change"] = False
         step |= {key: step.get(key) for key in STEP_SWITCHES} | {"retry_scope": None}
     # None makes the comparison reject a key that the job must not have.
-    job |= {key: job.get(key) for key in JOB_SWITCHES} | dict.fromkeys(["edition", *REMOVED])
+    job |= {key: job.get(key) for key in JOB_SWITCHES} | dict.fromkeys(REMOVED)
+    job["edition"] = 2027
 
 
 def migrate(tables: dict[str, list[Record]], archive: str) -> None:

@@ -156,7 +156,7 @@ class Check(unittest.TestCase):
             with self.subTest(name):
                 self.assertEqual(edited(old, self.findings(name)), self.after[name])
         listed = {job["name"] for job in self.backup["jobs"]}
-        self.assertEqual(self.before.keys() - listed, {"quiet", "current"})
+        self.assertEqual(self.before.keys() - listed, {"quiet", "current", "anywhere"})
 
     def test_a_cluster_has_the_findings_of_its_backup_apart_from_disabled_modules(self) -> None:
         shown = [job for job in self.backup["jobs"] if job["name"] != "hidden"]
@@ -178,7 +178,7 @@ class Check(unittest.TestCase):
             name for name, job in FILES.items() if self.apply(name, job, "--dry-run").returncode
         }
         self.assertEqual(rejected, announced)
-        self.assertEqual(rejected, {"fleet", "modeless", "cleanup", "release", "deleted"})
+        self.assertEqual(FILES.keys() - rejected, {"quiet", "current", "anywhere"})
 
     def test_a_file_that_follows_the_advice_matches_the_migrated_job(self) -> None:
         for name, job in FILES.items():
@@ -188,7 +188,7 @@ class Check(unittest.TestCase):
 
     def test_the_settings_change_as_announced(self) -> None:
         codes = [finding["code"] for finding in self.backup["cluster"]]
-        self.assertEqual(codes, ["IDEMPOTENCY_KEYS", "SCHEDULED_DEAD_LETTERS"])
+        self.assertEqual(codes, ["SSH_HOSTS", "IDEMPOTENCY_KEYS", "SCHEDULED_DEAD_LETTERS"])
         [settings] = self.cluster.objects("settings")
         values = int(settings["idempotencyKeys"]), int(settings["scheduledDeadLetters"])
         self.assertEqual(values, (64_000_000, 1_000_000))

@@ -216,7 +216,6 @@ class Migration(unittest.TestCase):
                     (int(newest["version"]), newest["cause"]), (version + 1, "UPGRADED")
                 )
                 self.assertEqual(int(previous["version"]), version)
-                self.assertNotIn("edition", new)
                 for key in "id", "owner", "module", "command", "createTime":
                     self.assertEqual(new.get(key), old.get(key), key)
 
@@ -243,10 +242,13 @@ class Migration(unittest.TestCase):
         steps = "[{name: a, command: 'true'}, {name: b, needs: [a], when: always, command: 'true'}]"
         self.assertIn("undoes", self.rejection(f"name: new-cleanup\nsteps: {steps}"))
 
-    def test_the_old_file_of_a_fleet_job_is_rejected_until_it_states_ssh_hosts(self) -> None:
-        self.assertIn("sshHosts", self.rejection(OWNED, "--owner", "git"))
+    def test_an_old_file_is_rejected_until_it_states_the_kept_keys(self) -> None:
+        self.assertIn("add stopOnError: false", self.rejection(OWNED, "--owner", "git"))
+        text = OWNED.replace("name: owned,", "name: owned, stopOnError: false,")
+        self.assertIn("add sshHosts: false", self.rejection(text, "--owner", "git"))
         for name in "fleet", "owned":
             [job] = self.cluster.objects("job", "get", name)
             self.assertEqual(job["version"], self.new_jobs[name]["version"], name)
-        self.apply(OWNED.replace("target:", "sshHosts: false, target:"), "--owner", "git")
-        self.assertEqual(self.behaviour("fleet"), self.before["fleet"])
+        self.apply(text.replace("target:", "sshHosts: false, target:"), "--owner", "git")
+        for name in "fleet", "owned":
+            self.assertEqual(self.behaviour(name), self.before[name])

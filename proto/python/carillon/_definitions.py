@@ -89,7 +89,7 @@ def ensure_job(
     found = without_record((yield from call(self, _Jobs.GetJob, query, call_timeout=call_timeout)))
     if not options.get("handler"):
         wanted.handler = ""
-    wanted.ClearField("edition")  # The cluster does not store it.
+    wanted.ClearField("edition")  # It makes no difference.
     # The cluster omits the default zone.
     if wanted.zone == "UTC" and not found.zone:
         wanted.zone = ""

@@ -57,7 +57,7 @@ extension Job {
     }
   }
 
-  private var hasValidSteps: Bool {
+  var hasValidSteps: Bool {
     let version = VersionRule.oneSetOfDefaults.since.rawValue
     do {
       try FlowCheck.steps(of: self, "steps", at: version)

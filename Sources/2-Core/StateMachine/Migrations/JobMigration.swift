@@ -13,7 +13,6 @@ public struct JobMigration: Sendable {
 
   /// The jobs by their names and by their IDs, because a step may have either.
   private let jobs: [String: Job]
-  private let hasSSHHosts: Bool
   /// The jobs that are steps of a flow whose placement may select SSH hosts without naming them.
   private var placedByFlows: Set<String> = []
   /// The sub-flows that take over the retries of the steps that run them.
@@ -21,8 +20,8 @@ public struct JobMigration: Sendable {
 
   /// Prepares the migration of a whole cluster.
   /// - Parameter scheduled: the names of the jobs that have a schedule.
-  public init(of all: [Job], scheduled: Set<String>, hasSSHHosts: Bool) {
-    self.init(beside: all, hasSSHHosts: hasSSHHosts)
+  public init(of all: [Job], scheduled: Set<String>) {
+    self.init(beside: all)
     var callers: [String: [(flow: Job, retries: StepRetries)]] = [:]
     for flow in all where !flow.steps.isEmpty {
       for step in flow.withEditionDefaults.steps where step.runsJob {
@@ -43,10 +42,9 @@ public struct JobMigration: Sendable {
   }
 
   /// Prepares the conversion of single versions, which changes none of the other jobs.
-  init(beside others: [Job], hasSSHHosts: Bool) {
+  init(beside others: [Job]) {
     let byID = others.filter { !$0.id.isEmpty }.map { ($0.id, $0) }
     jobs = Dictionary(byID + others.map { ($0.name, $0) }) { $1 }
-    self.hasSSHHosts = hasSSHHosts
   }
 
   private mutating func place(_ name: String) {
@@ -59,12 +57,17 @@ public struct JobMigration: Sendable {
     let old = job.withEditionDefaults
     var result = Outcome(job: job.withoutRemovedKeys)
     if !job.hasEdition { stateDefaults(of: old, in: &result) }
-    for index in job.steps.indices where old.repeatOnChange == false {
+    for index in job.steps.indices where old.repeatOnChange == false && !job.steps[index].isCleanup
+    {
       result.job.steps[index].repeatOnChange = job.steps[index].repeatOnChange ?? false
     }
     moveRetries(of: old, in: &result)
-    if old.cleanupScope == .needs { result.job.keepSkippedSteps() }
+    if old.cleanupScope == .needs { keepTriggers(of: job, in: &result) }
+    if old.inheritValues == false {
+      result.job.keepParameters { $0.runsJob ? jobs[$0.jobName] : nil }
+    }
     result.marks.formUnion(changes(of: old))
+    if !KeptKey.added(to: job, in: result.job).isEmpty { result.marks.insert(.hasKeptKeys) }
     return result
   }
 
@@ -82,21 +85,30 @@ public struct JobMigration: Sendable {
     if job.target?.mode == .unspecified { job.target?.mode = .one }
     if !job.steps.isEmpty { job.mayMove = old.mayMove }
     for (index, step) in old.steps.enumerated() {
-      if step.shareWorkspace == true, job.steps[index].shareWorkspace == nil {
-        result.marks.insert(.keptOnRunsHost)
-      }
       job.steps[index] = step
       job.steps[index].retryScope = .unspecified
     }
-    if job.sshHosts == nil, job.isCommand || !job.steps.isEmpty {
-      let isAffected = job.maySelectSSHHosts || placedByFlows.contains(job.name)
-      if isAffected { result.marks.insert(.keptOffSSHHosts) }
-      // A request can give any job a target.
-      if isAffected || hasSSHHosts && job.placement.orEmpty.required.isEmpty {
-        job.sshHosts = false
-      }
+    if job.isCommand || !job.steps.isEmpty,
+      job.maySelectSSHHosts || placedByFlows.contains(job.name)
+    {
+      job.sshHosts = old.sshHosts
     }
     result.job = job
+  }
+
+  /// Keeps cleanup steps, and the steps after them, from running where they did not.
+  private func keepTriggers(of job: Job, in result: inout Outcome) {
+    let partial = job.partialFailureSteps
+    for (index, step) in job.steps.enumerated() where partial.contains(step) {
+      // A step that names its work must keep that list, or it could undo work that never started.
+      if step.lacksUndoes {
+        (result.job.steps[index].undoesAll, result.job.steps[index].undoesNothing) = (false, true)
+        result.marks.insert(.narrowCleanup)
+      } else if !step.undoesNothing {
+        result.marks.insert(.widerCleanup)
+      }
+    }
+    result.job.keepSkippedSteps()
   }
 
   // MARK: Retries
@@ -135,7 +147,7 @@ public struct JobMigration: Sendable {
     }
     guard let gain = gains[old.name] else { return }
     result.job.steps = gain.applied(to: result.job.steps)
-    result.marks.insert(.gainedRetries)
+    result.marks.formUnion([.gainedRetries, .hasCallersRetries])
   }
 
   // MARK: Changes that no key prevents
@@ -183,13 +195,6 @@ public struct JobMigration: Sendable {
       return !job.handler.isEmpty || FlowStep(command: job.command).mentionsOutputFile
         || mayWriteOutputs(job.steps, &seen)
     }
-  }
-}
-
-extension FlowStep {
-  /// Whether the step of a flow with a workspace stays on the run's host only if it has `shareWorkspace`.
-  public func leavesHostWithoutSharing(running job: Job) -> Bool {
-    shareWorkspace == nil && on.isEmpty && job.workspace && spread ?? job.choosesWorkers
   }
 }
 

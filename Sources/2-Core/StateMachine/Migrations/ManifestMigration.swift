@@ -6,7 +6,6 @@ import Units
 struct ManifestMigration: Sendable {
   /// The jobs outside the manifest that its steps may run.
   let others: [Job]
-  let hasSSHHosts: Bool
 
   func converted(_ bytes: Bytes) -> Bytes {
     guard let manifest = try? Manifest(parsing: bytes, at: MachineVersion.v12.rawValue),
@@ -21,8 +20,7 @@ struct ManifestMigration: Sendable {
     // The jobs outside do not change, so they must not take over any retries.
     let migration = JobMigration(
       of: outside + handlers + listeners,
-      scheduled: Set(scheduled.map(\.definition.name) + outside.map(\.name)),
-      hasSSHHosts: hasSSHHosts)
+      scheduled: Set(scheduled.map(\.definition.name) + outside.map(\.name)))
     var result = root.setting("edition", to: nil)
     for (path, jobs) in [(["jobs", "handlers"], handlers), (["events", "listeners"], listeners)] {
       result = result.changingItems(at: ["capabilities"] + path) { index, item in
@@ -35,12 +33,8 @@ struct ManifestMigration: Sendable {
   private static func write(_ job: Job, over old: Job, into item: JSON) -> JSON {
     let removed = FieldTable.removedKeys.compactMap(\.manifest?.key.name) + ["edition"]
     var item = removed.reduce(item) { $0.setting($1, to: nil) }
-    let switches: KeyValuePairs<String, KeyPath<Job, Bool?>> = [
-      "stopOnError": \.stopOnError, "mayMove": \.mayMove, "includeParts": \.includeParts,
-      "sshHosts": \.sshHosts, "awaitWork": \.awaitWork,
-    ]
-    for (key, value) in switches where job[keyPath: value] != old[keyPath: value] {
-      item = item.setting(key, to: job[keyPath: value].map(JSON.bool))
+    for (key, value) in KeptKey.ofJobs where value(job) != value(old) {
+      item = item.setting(key, to: value(job))
     }
     return item.changingItems(at: ["steps"]) { index, step in
       write(job.steps[index], over: old.steps[index], into: step)
@@ -48,18 +42,15 @@ struct ManifestMigration: Sendable {
   }
 
   private static func write(_ step: FlowStep, over old: FlowStep, into item: JSON) -> JSON {
-    let keys: KeyValuePairs<String, (FlowStep) -> JSON?> = [
-      "spread": { $0.spread.map(JSON.bool) },
-      "shareWorkspace": { $0.shareWorkspace.map(JSON.bool) },
-      "repeatOnChange": { $0.repeatOnChange.map(JSON.bool) },
-      "retries": { $0.retries.map { .number(String($0)) } },
-      "retryDelay": { $0.retryDelay.map { .number(String($0.milliseconds)) } },
-      "needs": { .array($0.needs.map(JSON.string)) }, "condition": { .string($0.condition) },
-      "when": { $0.when == .failure ? .string("failure") : nil },
-      "undoes": { $0.undoesNothing ? .string("none") : nil },
+    let others: KeptKey.Table<FlowStep> = [
+      ("repeatOnChange", { $0.repeatOnChange.map(JSON.bool) }),
+      ("retries", { $0.retries.map { .number(String($0)) } }),
+      ("retryDelay", { $0.retryDelay.map { .number(String($0.milliseconds)) } }),
+      ("needs", { .array($0.needs.map(JSON.string)) }),
+      ("undoes", { $0.undoesNothing ? .string("none") : nil }),
     ]
     var item = item.setting("retryScope", to: nil).setting("undoesAll", to: nil)
-    for (key, value) in keys where value(step) != value(old) {
+    for (key, value) in KeptKey.ofSteps + others where value(step) != value(old) {
       item = item.setting(key, to: value(step))
     }
     return step.undoesAll ? item.setting("undoes", to: .string("all")) : item

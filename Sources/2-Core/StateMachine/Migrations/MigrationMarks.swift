@@ -17,21 +17,28 @@ public struct MigrationMarks: OptionSet, Hashable, Sendable {
   public static let interruptions = Self(rawValue: 1 << 5)
   public static let integers = Self(rawValue: 1 << 6)
   public static let lists = Self(rawValue: 1 << 7)
+  public static let narrowCleanup = Self(rawValue: 1 << 8)
+  public static let widerCleanup = Self(rawValue: 1 << 9)
   public static let changes = Self(rawValue: 0xFFFF)
 
-  // The keys that keep the job off further hosts. A new definition must state them.
+  /// The job's file, manifest or program has not stated its `KeptKey`s yet.
+  public static let hasKeptKeys = Self(rawValue: 1 << 16)
+  /// The job's steps have taken over retries, which a rollback to an earlier version must keep.
+  static let hasCallersRetries = Self(rawValue: 1 << 17)
 
-  public static let keptOffSSHHosts = Self(rawValue: 1 << 16)
-  public static let keptOnRunsHost = Self(rawValue: 1 << 17)
-
-  /// Each change with the removed key that it concerns, and with what to do about it.
-  public var sentences: [(key: String, text: String)] {
-    Self.wording.filter { contains($0.mark) }.map { ($0.key, $0.text) }
+  /// Each change of the migrated job, with the removed key that it concerns and what to do about it.
+  public func sentences(about job: Job) -> [(key: String, text: String)] {
+    Self.wording.filter { contains($0.mark) }.map { mark, key, text in
+      let steps = job.partialFailureSteps.filter {
+        mark == ($0.undoesNothing ? .narrowCleanup : .widerCleanup)
+      }
+      let names = steps.prefix(5).map { "'\($0.name)'" }.joined(separator: ", ")
+      return (key, steps.isEmpty ? text : "step\(steps.count > 1 ? "s" : "") \(names): \(text)")
+    }
   }
 
-  var warnings: [Warning] {
-    guard !isEmpty else { return [] }
-    return sentences.map {
+  func warnings(about job: Job) -> [Warning] {
+    sentences(about: job).map {
       let text = "since the upgrade, \($0.text). Any edit of the job removes this warning"
       return Warning(.changedByUpgrade, about: $0.key, message: text)
     }
@@ -41,8 +48,9 @@ public struct MigrationMarks: OptionSet, Hashable, Sendable {
     (
       .values, "inheritValues",
       """
-      every step receives the flow's parameters, and an output overrides a parameter of the same \
-      name: to choose another value, name it in the step's inputs
+      steps also receive the flow's parameters, and the values in their payloads and items, as \
+      variables, and an output that a script writes overrides a parameter of the same name: to \
+      choose another value, name it in the step's inputs
       """
     ),
     (
@@ -55,8 +63,23 @@ public struct MigrationMarks: OptionSet, Hashable, Sendable {
     (
       .cleanup, "cleanupScope",
       """
-      a failure step that undoes work runs after any failure of the run, and a skipped cleanup step \
-      does not hold back later steps: set undoes: none on a step that only reports
+      a failure step also runs if the run ends early for another reason, such as a cancellation, and \
+      a skipped cleanup step does not hold back later steps: check the steps with 'when'
+      """
+    ),
+    (
+      .narrowCleanup, "cleanupScope",
+      """
+      with undoes: none, such a step still handles only failures of the steps that it needs, but a \
+      requeue does not repeat their completed work: if it undoes that work, list those steps in \
+      undoes, and it then runs after any failure of the run
+      """
+    ),
+    (
+      .widerCleanup, "cleanupScope",
+      """
+      such a step runs at the end of the run, and after any failure, also of a step that it does not \
+      need: to run it only for the steps that it needs, set undoes: none
       """
     ),
     (

@@ -17,8 +17,7 @@ extension StateMachine {
       !$0.schedules.isEmpty || listeners.contains($0.id)
     }
     return JobMigration(
-      of: slots.map(identifiedMessage), scheduled: Set(scheduled.map(\.name)),
-      hasSSHHosts: !hosts.added.all.isEmpty)
+      of: slots.map(identifiedMessage), scheduled: Set(scheduled.map(\.name)))
   }
 
   private func identifiedMessage(of slot: Int32) -> Job {
@@ -84,11 +83,21 @@ extension StateMachine {
       return { $0.converted(toEdition: hasEdition) { others[$0] } }
     }
     let migration = JobMigration(
-      beside: Array(others.values), hasSSHHosts: !hosts.added.all.isEmpty)
-    let isKeptOff = jobs[job: slot].migration.contains(.keptOffSSHHosts)
+      beside: Array(others.values))
+    let (marks, current) = (jobs[job: slot].migration, currentMessage(of: slot))
     return { old in
       var job = migration.outcome(of: old).job
-      if isKeptOff, !old.hasEdition { job.sshHosts = job.sshHosts ?? false }
+      guard !old.hasEdition else { return job }
+      // The raise has derived these keys from the flows that run the job.
+      if current.isKeptOffByFlows, job.isCommand || !job.steps.isEmpty {
+        job.sshHosts = job.sshHosts ?? false
+      }
+      for (index, step) in job.steps.enumerated()
+      where marks.contains(.hasCallersRetries) && !step.runsJob {
+        let now = current.steps.first { $0.name == step.name }
+        job.steps[index].retries = step.retries ?? now?.retries
+        job.steps[index].retryDelay = step.retryDelay ?? now?.retryDelay
+      }
       return job
     }
   }
@@ -96,51 +105,35 @@ extension StateMachine {
   func manifestMigration(for module: ModuleState) -> ManifestMigration {
     let others = jobsOfSteps(module.definitions.flatMap(\.steps)).compactMap(jobs.slot(nameOrID:))
     return ManifestMigration(
-      others: others.map(identifiedMessage), hasSSHHosts: !hosts.added.all.isEmpty)
+      others: others.map(identifiedMessage))
   }
 
   // MARK: Later edits
 
-  /// Rejects a definition that omits a key with which the migration has kept the job off further hosts.
-  /// Such a definition was probably written for the earlier defaults, and may be applied unattended.
-  func checkReach(of definition: JobDefinition, replacing slot: Int32, _ path: String)
+  /// Rejects a definition that omits a `KeptKey` which would still matter.
+  func checkKeptKeys(in definition: JobDefinition, replacing slot: Int32, _ path: String)
     throws(Refusal)
   {
-    let marks = jobs[job: slot].migration
-    guard !marks.isSubset(of: .changes) else { return }
-    let (old, new) = (currentMessage(of: slot), definition.message)
-    let isManifest = path.utf8.starts(with: "manifest/".utf8)
-    // If the old definition selects no SSH hosts itself, then a flow's placement does.
-    if marks.contains(.keptOffSSHHosts), new.sshHosts == nil, new.isCommand || !new.steps.isEmpty,
-      new.maySelectSSHHosts || !old.maySelectSSHHosts
-    {
-      let field = path + (isManifest ? "/sshHosts" : ".ssh_hosts")
-      throw .badLaunch(field, rule: .reachesSSHHosts, text: definition.name)
-    }
-    guard marks.contains(.keptOnRunsHost), new.workspace else { return }
-    for (index, step) in new.steps.enumerated() where step.runsJob {
-      guard old.steps.contains(where: { $0.name == step.name && $0.shareWorkspace == true }),
-        let other = jobs.slot(nameOrID: step.jobName).map(currentMessage),
-        step.leavesHostWithoutSharing(running: other)
-      else { continue }
-      let key = isManifest ? "shareWorkspace" : "share_workspace"
-      let field = FlowCheck.field(path + (isManifest ? "/steps" : ".steps"), index, key)
-      throw .badLaunch(field, rule: .leavesRunsHost, text: step.name)
+    guard jobs[job: slot].migration.contains(.hasKeptKeys) else { return }
+    var new = definition.namedMessage
+    new.edition = nil
+    let asBefore = conversion(ofVersionsOf: slot, running: new.steps)(new)
+    let stored = Set(KeptKey.added(to: new, in: currentMessage(of: slot)))
+    let omitted = KeptKey.added(to: new, in: asBefore).filter(stored.contains)
+    guard omitted.isEmpty else {
+      throw .badLaunch(path, rule: .omitsKeptKeys, text: KeptKey.encoded(omitted, of: new.name))
     }
   }
 
-  /// Removes the warnings of a job that is about to be edited, and each guard whose key the edit changes.
-  mutating func noteEdit(ofMigrated slot: Int32, to definition: JobDefinition) {
-    guard case var marks = jobs[job: slot].migration, !marks.isEmpty else { return }
-    let (old, new) = (currentMessage(of: slot), definition.message)
-    marks.subtract(.changes)
-    if new.sshHosts != false { marks.remove(.keptOffSSHHosts) }
-    let shared = Set(old.steps.filter { $0.shareWorkspace == true }.map(\.name))
-    if !new.steps.contains(where: { shared.contains($0.name) && $0.shareWorkspace == true }) {
-      marks.remove(.keptOnRunsHost)
-    }
-    jobs[job: slot].migration = marks
+  /// From now on, the job's definition decides its keys like any others.
+  mutating func noteKeysStated(of slot: Int32, _ output: inout ApplyOutput) {
+    guard jobs[job: slot].migration.remove(.hasKeptKeys) != nil else { return }
+    put(job: slot, &output)
   }
+}
+
+extension Job {
+  fileprivate var isKeptOffByFlows: Bool { sshHosts == false && !maySelectSSHHosts }
 }
 
 extension JobDefinition {

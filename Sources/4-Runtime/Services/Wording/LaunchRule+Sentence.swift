@@ -9,6 +9,24 @@ extension LaunchRule {
     }.first ?? FlowStep.undoesAllAdvice
   }
 
+  private static func sentence(aboutKeptKeys text: String) -> String {
+    let lines = text.split(separator: "\n").map {
+      $0.split(separator: "\t", omittingEmptySubsequences: false)
+    }
+    let keys = lines.dropFirst().filter { $0.count == 3 }
+    let listed = keys.prefix(12).map {
+      "\($0[1]): \($0[2])" + ($0[0].isEmpty ? "" : " on step '\($0[0])'")
+    }
+    let skips = keys.contains { $0[1] == "when" || $0[1] == "condition" }
+    return """
+      job '\(lines.first?.first ?? "")' has keys from the upgrade that keep its behaviour, and this \
+      definition omits them: add \(listed.joined(separator: ", "))\
+      \(keys.count > listed.count ? " and the others that 'clusterctl job export' shows" : ""). To \
+      change that behaviour, give a key another value\
+      \(skips ? ", or give a step that should run after a success 'when: success'" : "")
+      """
+  }
+
   func sentence(about text: String) -> String {
     switch self {
     case .nul: "text must not contain a NUL character"
@@ -81,16 +99,7 @@ extension LaunchRule {
       "invalid edition \(text): \(Edition.problem(with: text.filter { $0 != "'" }) ?? "omit it")"
     case .removedKey:
       "\(text) was removed. \(Self.replacement(forKey: text.filter { $0 != "'" }))"
-    case .reachesSSHHosts:
-      """
-      the upgrade has kept job \(text) off the SSH hosts, but this definition would let it run there: \
-      add sshHosts: false to keep it off them, or sshHosts: true to allow that
-      """
-    case .leavesRunsHost:
-      """
-      the upgrade has kept step \(text) in the run's workspace, but this definition would let it run \
-      on other hosts: add shareWorkspace: true to keep it there, or shareWorkspace: false to allow that
-      """
+    case .omitsKeptKeys: Self.sentence(aboutKeptKeys: text)
     case .cleanupWithoutUndoes:
       """
       cleanup step \(text) must say what it undoes, because a requeue repeats that work: set undoes \

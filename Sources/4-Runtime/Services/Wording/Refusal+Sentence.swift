@@ -60,7 +60,8 @@ extension Refusal {
     case .required(let field) where field.hasSuffix(".handler"):
       "a handler or a command is required"
     case .required: "a value is required"
-    case .badLaunch(_, let rule, let text): rule.sentence(about: quoted(text))
+    case .badLaunch(_, let rule, let text):
+      rule.sentence(about: rule == .omitsKeptKeys ? text : quoted(text))
     case .badPointer(let field, let text) where field.contains("dedup/by/") && !text.hasPrefix("/"):
       "invalid value \(quoted(text)): use a JSON pointer or, from machine version 11 on, headers.NAME"
     case .badPointer(_, let text):

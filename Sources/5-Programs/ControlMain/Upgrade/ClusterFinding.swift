@@ -15,7 +15,7 @@ struct ClusterFinding: Hashable {
   /// To report something else about the cluster, add a function to this list.
   static func all(of input: UpgradeInput) -> [ClusterFinding] {
     let rules: [(UpgradeInput) -> ClusterFinding?] = [
-      oldNodes, oldWorkers, unreadModules, django, idempotencyKeys, deadLetters,
+      oldNodes, oldWorkers, unreadModules, django, sshHosts, idempotencyKeys, deadLetters,
       fieldsWithoutEffect,
     ]
     return rules.compactMap { $0(input) }
@@ -75,6 +75,16 @@ extension ClusterFinding {
         "SHARE_LOOP": False to the backend's OPTIONS. A group of options in @job, such as retry, will \
         be merged with the one in JOBS instead of replacing it.
         """, subjects: tasks.map(\.name).sorted())
+  }
+
+  private static func sshHosts(_ input: UpgradeInput) -> ClusterFinding? {
+    guard input.hasSSHHosts else { return nil }
+    return ClusterFinding(
+      code: "SSH_HOSTS", needsAction: false,
+      text: """
+        A one-off command or a run that is requested with --target all will include the SSH hosts. To \
+        keep it off them, select its hosts with --on, or set sshHosts: false on the job.
+        """)
   }
 
   private static func idempotencyKeys(_ input: UpgradeInput) -> ClusterFinding? {

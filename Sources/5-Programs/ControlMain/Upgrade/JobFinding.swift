@@ -27,7 +27,7 @@ struct JobFinding: Hashable {
   /// To report something else about jobs, add a function to this list.
   static func all(of job: MigratedJob) -> [JobFinding] {
     let rules: [(MigratedJob) -> [JobFinding]] = [
-      changedKeys, deletedKeys, targetMode, earlierListener, furtherHosts, unavoidableChanges,
+      changedKeys, deletedKeys, targetMode, earlierListener, omittedKeys, unavoidableChanges,
       djangoZone, djangoDeduplication,
     ]
     return rules.flatMap { $0(job) }
@@ -51,7 +51,8 @@ extension JobFinding {
     "retries": "the step lacks the retries that it had from the step which runs this job",
     "retryDelay": "the step lacks the delay that it had from the step which runs this job",
     "when": "the step also runs when the cleanup steps before it are skipped",
-    "condition": "the step also runs when the cleanup steps before it are skipped",
+    "condition": "the step, which was skipped with the cleanup steps that it needs, runs",
+    "inputs": "an earlier step's output overrides the parameter",
     "needs": "the step does not follow the failure that it handles",
   ]
 
@@ -102,6 +103,7 @@ extension JobFinding {
       case (.number(let number), .bool): .bool(number != 0)
       case (.number(let number), .number): .number("\(number)")
       case (.texts(let texts), _): .array(texts.map { .string($0) })
+      case (.labels(let labels), _): .object(labels.map { JSON.Member($0.key, .string($0.value)) })
       default: .string(value.text(as: leaf.field.kind))
       }
     return (parent + key, json)
@@ -146,25 +148,19 @@ extension JobFinding {
     return [set("includeParts", .bool(true))]
   }
 
-  /// Predicts the check that `StateMachine` makes when a migrated job gets a new definition.
-  private static func furtherHosts(_ job: MigratedJob) -> [JobFinding] {
-    var found: [JobFinding] = []
-    if job.marks.contains(.keptOffSSHHosts), job.source.replacesJobs {
-      let text = "the job could reach SSH hosts, and does not state sshHosts"
-      found.append(JobFinding(kind: .rejected, key: "sshHosts", text: text))
+  /// The libraries and `import` keep a job's own keys by themselves, but replace its steps.
+  private static func omittedKeys(_ job: MigratedJob) -> [JobFinding] {
+    let keys = KeptKey.added(to: job.old, in: job.new)
+      .filter { job.source.replacesJobs || !$0.step.isEmpty }.map(\.name)
+    return Set(keys).sorted().map {
+      JobFinding(kind: .rejected, key: $0, text: "the definition does not state \($0)")
     }
-    guard job.marks.contains(.keptOnRunsHost) else { return found }
-    for (step, other) in zip(job.old.steps, job.stepJobs) {
-      guard let other, step.leavesHostWithoutSharing(running: other) else { continue }
-      let text =
-        "the step \(step.name) would leave the run's host, and does not state shareWorkspace"
-      found.append(JobFinding(kind: .rejected, key: "shareWorkspace", step: step.name, text: text))
-    }
-    return found
   }
 
   private static func unavoidableChanges(_ job: MigratedJob) -> [JobFinding] {
-    job.marks.sentences.map { JobFinding(kind: .changes, key: $0.key, text: $0.text) }
+    job.marks.sentences(about: job.new).map {
+      JobFinding(kind: .changes, key: $0.key, text: $0.text)
+    }
   }
 }
 

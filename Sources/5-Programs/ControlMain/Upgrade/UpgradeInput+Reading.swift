@@ -83,8 +83,6 @@ extension UpgradeInput {
     }.items
     settings = try await reader.read(
       Methods.SettingsService.getSettings, .getSettings, GetSettingsRequest())
-    // A loaded state has its own migration, which already knows the hosts.
-    guard case .cluster = reader else { return }
     let hosts = try await Listing<Messages.Host>(limit: .max) { size, token in
       let page: ListHostsResponse = try await reader.read(
         Methods.HostService.listHosts, .listHosts,

@@ -30,15 +30,13 @@ struct UpgradeInput {
     let migration =
       storedMigration
       ?? JobMigration(
-        of: sorted, scheduled: Set(schedules.keys).union(listeners.keys), hasSSHHosts: hasSSHHosts)
-    let byID = Dictionary(sorted.map { ($0.id, $0) }) { $1 }
+        of: sorted, scheduled: Set(schedules.keys).union(listeners.keys))
     return sorted.map { job in
       let outcome = migration.outcome(of: job)
       return MigratedJob(
         old: job, new: outcome.job, marks: outcome.marks,
         source: JobSource(of: job, isDeclared: declared.contains(job.name)),
-        schedules: schedules[job.name] ?? [], listener: listeners[job.name],
-        stepJobs: job.steps.map { $0.runsJob ? jobs[$0.jobName] ?? byID[$0.jobName] : nil })
+        schedules: schedules[job.name] ?? [], listener: listeners[job.name])
     }
   }
 }
@@ -52,8 +50,6 @@ struct MigratedJob {
   var schedules: [Schedule]
   /// The job's entry among the listeners of its module's manifest.
   var listener: Module.Listener?
-  /// The job that each step runs, or nil for a command.
-  var stepJobs: [Job?]
 
   var hadEarlierDefaults: Bool { old.edition != Edition.only }
 }

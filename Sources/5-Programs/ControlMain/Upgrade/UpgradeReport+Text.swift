@@ -13,10 +13,12 @@ extension UpgradeReport {
   }
 
   private var upgradedLines: [String] {
-    let head = "Nothing to prepare: \(origin) already has machine version \(machineVersion)."
-    guard !changedJobs.isEmpty else { return [head] }
-    return [
-      head,
+    let head = [
+      "The upgrade is done: \(origin) has machine version \(machineVersion).",
+      "To see what your files and programs need, check a backup from before the upgrade with --backup.",
+    ]
+    guard !changedJobs.isEmpty else { return head }
+    return head + [
       "The upgrade has changed the behaviour of \(Self.jobs(changedJobs.count)). To review them, run:",
       "  clusterctl job list --filter 'changed_by_upgrade = true'",
     ]

@@ -85,8 +85,8 @@ extension Job {
       for index in steps.indices { steps[index].repeatOnChange = false }
     case "cleanupScope":
       cleanupScope = .run
-      // The steps after a skipped cleanup step get the keys that keep them skipped.
-      for (index, new) in migrated.steps.enumerated() where !steps[index].isCleanup {
+      // The migration changes these keys to keep steps from running where they did not.
+      for (index, new) in migrated.steps.enumerated() {
         (steps[index].when, steps[index].undoesNothing) = (new.when, new.undoesNothing)
         (steps[index].needs, steps[index].condition) = (new.needs, new.condition)
       }

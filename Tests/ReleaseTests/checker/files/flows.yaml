@@ -41,9 +41,8 @@ steps:
     command: |
       printf '{"rows": %s, "source": "%s", "copied": %s, "file": "%s", "mode": "%s", "word": %s}' \
         "$rows" "$source" "$copied" "$(xargs <"$CARILLON_WORKSPACE/copy.csv")" "$MODE" "${#WORD}" >&3
-  - {name: alarm, repeatOnChange: false, needs: [report], when: failure, undoesNothing: true, command: "true"}
+  - {name: alarm, needs: [report], when: failure, undoesNothing: true, command: "true"}
   - name: tidy
-    repeatOnChange: false
     needs: [report]
     when: always
     undoes: [copy]

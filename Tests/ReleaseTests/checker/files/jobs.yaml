@@ -57,8 +57,8 @@ jobs:
         command: |
           env | grep -v =/
           echo "[$(cat "$CARILLON_RESULTS"), $(cat "$CARILLON_CHILDREN")]" >&3
-      - {name: diagnose, repeatOnChange: false, needs: [sum], when: failure, undoes: all, command: "true"}
-      - {name: tidy, repeatOnChange: false, needs: [sum], when: always, undoes: all, command: "true"}
+      - {name: diagnose, needs: [sum], when: failure, undoes: all, command: "true"}
+      - {name: tidy, needs: [sum], when: always, undoes: all, command: "true"}
 
   - <<: *common
     name: restart

@@ -11,7 +11,7 @@ extension Rendering {
   static func job(_ machine: StateMachine, _ slot: Int32) -> Job {
     let state = machine.jobs[job: slot]
     let definition = machine.jobs[version: state.current].definition
-    var job = jobSource(machine, slot).shown(at: machine.version)
+    var job = jobSource(machine, slot)
     job.id = state.id.text
     job.version = state.number
     job.queue = definition.queue
@@ -66,7 +66,9 @@ extension Rendering {
     let definition = machine.jobs[version: state.current].definition
     var warnings =
       machine.warnings(aboutStepsOf: slot) + machine.notificationWarnings(for: [definition])
-    warnings += state.migration.warnings
+    if !state.migration.isDisjoint(with: .changes) {
+      warnings += state.migration.warnings(about: definition.message)
+    }
     if logLimit > machine.settings.logLimit {
       let text = """
         logs.limit_bytes has no effect, because the cluster setting log_bytes_per_attempt is \

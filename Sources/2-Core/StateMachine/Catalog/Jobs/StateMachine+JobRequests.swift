@@ -14,7 +14,7 @@ extension StateMachine {
     try resolveModule(of: &definition, "job.module")
     try checkLimits(queues: [definition.queue], schedules: schedule == nil ? 0 : 1)
     try checkSteps(of: [definition])
-    if request.validateOnly { return answer(output) { job.shown(at: version).encoded() } }
+    if request.validateOnly { return answer(output) { job.encoded() } }
     let slot = create(definition, principal: command.principal, &output)
     attachToModule(slot, &output)
     setDefaultSchedule(slot, schedule, principal: command.principal, &output)
@@ -93,7 +93,7 @@ extension StateMachine {
     try checkLimits(
       queues: [definition.queue] + (scheduleSet?.queues ?? []),
       schedules: scheduleSet?.growth ?? (addsSchedule ? 1 : 0))
-    try checkReach(of: definition, replacing: slot, "job")
+    try checkKeptKeys(in: definition, replacing: slot, "job")
     if merged.steps != before.steps { try checkSteps(of: [definition]) }
     var warnings =
       omissions(of: request, from: before, slot)
@@ -104,7 +104,7 @@ extension StateMachine {
     }
     if request.validateOnly {
       merged.codedWarnings += warnings
-      return answer(output) { merged.shown(at: version).encoded() }
+      return answer(output) { merged.encoded() }
     }
     recordEnabledChange(slot, to: definition, byFile: restored != nil, principal: command.principal)
     update(slot, to: definition, principal: command.principal, &output)

@@ -37,7 +37,7 @@ extension StateMachine {
       let restores = restoredJob(named: job.name, by: request) != nil
       plans.append(try plan(completed(job), with: wanted[job.name], restores: restores, path))
       if !request.validateOnly || !request.compareOnly, let slot = plans[index].slot {
-        try checkReach(of: plans[index].definition, replacing: slot, path)
+        try checkKeptKeys(in: plans[index].definition, replacing: slot, path)
       }
     }
     try checkFormerNames(in: request, for: command.principal)
@@ -239,7 +239,7 @@ extension StateMachine {
       item.change = .created
       item.changedFields = plan.scheduleSet?.changedFields ?? []
       if request.validateOnly {
-        item.after = plan.message.shown(at: version)
+        item.after = plan.message
         return item
       }
       let slot = create(
@@ -268,7 +268,7 @@ extension StateMachine {
     let owner = request.owner.isEmpty || isDeclared ? oldOwner : request.owner
     if version.follows(.jobOwnersAreShown), owner != oldOwner { item.changedFields.append("owner") }
     item.change = item.changedFields.isEmpty ? .unchanged : .updated
-    item.after = plan.message.shown(at: version)
+    item.after = plan.message
     var effects =
       Rendering.warnings(aboutMoving: slot, to: plan.message, in: self)
       + warnings(aboutKeysOf: slot, changingTo: plan.message)
@@ -306,6 +306,8 @@ extension StateMachine {
         scheduleChanged(of: id, ending: versionEndedBySchedule(of: id), &output)
         announceJob("job.created", slot, principal, &output)
       }
+      // An edit in the console does not speak for the job's file or manifest.
+      if request.owner == owner, !isDeclared { noteKeysStated(of: slot, &output) }
       attachToModule(slot, &output)
       if let set = plan.scheduleSet {
         setSchedules(set, ofJob: slot, principal: principal, &output)

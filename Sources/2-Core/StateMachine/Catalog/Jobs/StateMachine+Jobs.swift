@@ -124,7 +124,7 @@ extension StateMachine {
     jobs[job: slot].definedAt = nil
     if event != "job.enabled", event != "job.disabled" {
       jobs[job: slot].stepAuthor = stepAuthor(of: definition, replacing: slot, by: principal)
-      noteEdit(ofMigrated: slot, to: definition)
+      jobs[job: slot].migration.subtract(.changes)
     }
     jobs[job: slot].valueAuthors = valueAuthors(of: definition, replacing: slot, by: principal)
     jobs[job: slot].codeAuthor = codeAuthor(of: definition, replacing: slot, by: principal)

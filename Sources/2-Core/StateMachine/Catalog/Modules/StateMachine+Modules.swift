@@ -54,7 +54,7 @@ extension StateMachine {
       let path =
         item.subscription == nil
         ? "jobs/handlers/\(index)" : "events/listeners/\(index - module.handlers.count)"
-      try checkReach(of: item.definition, replacing: slot, "manifest/capabilities/\(path)")
+      try checkKeptKeys(in: item.definition, replacing: slot, "manifest/capabilities/\(path)")
     }
     // A disabled module has no registered jobs, so there are no changes to report.
     if enables { response.changes = plan.changes }
@@ -88,6 +88,7 @@ extension StateMachine {
         module.appliedBy = command.principal
       }
       register(plan, &module, principal: command.principal, &output)
+      for slot in plan.items.compactMap(\.slot) { noteKeysStated(of: slot, &output) }
       put(module, &output)
       declareEventTypes(of: module, since: old, &output)
       announceModule("module.applied", module, command.principal, &output)

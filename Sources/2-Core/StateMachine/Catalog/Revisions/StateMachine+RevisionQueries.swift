@@ -66,9 +66,9 @@ extension StateMachine {
       conversion(ofVersionsOf: $0, running: flowDefinition(of: $0)?.steps ?? [], visibility)
     }
     return try readRevision(request.version, of: request.job, visibility) {
-      [version] revision, original, current in
+      revision, original, current in
       var message = original
-      message.job = revision.snapshot.effective.shown(at: version)
+      message.job = revision.snapshot.effective
       message.schedules = (revision.snapshot.schedules ?? []).map { Rendering.definition(of: $0) }
       if let current, let convert {
         var restored = current.restoring(revision.snapshot)

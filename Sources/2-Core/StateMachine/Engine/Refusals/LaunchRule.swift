@@ -38,8 +38,6 @@ public enum LaunchRule: UInt8, Hashable, Sendable, CaseIterable {
   case rebootWithoutCommand = 66
   case rebootWithLauncher = 67
   case removedKey = 68
-  /// The definition omits the key with which the upgrade has kept its job off the SSH hosts.
-  case reachesSSHHosts = 69
-  /// The definition omits the key with which the upgrade has kept a step on the run's host.
-  case leavesRunsHost = 70
+  /// The text is from `KeptKey.encoded`.
+  case omitsKeptKeys = 69
 }

@@ -2,18 +2,10 @@ import Messages
 import Units
 
 /// Up to machine version 12, a job without an edition has the defaults of release 0.5.0. Later versions
-/// store every definition with the edition, and omit it from responses. So only the definitions that
+/// store every definition with the edition. So only the definitions that
 /// `JobMigration` has not converted lack it: those in a job's history, and those of runs under way.
 extension Job {
   var hasEdition: Bool { edition == Edition.only }
-
-  /// The job as a response shows it.
-  func shown(at version: UInt32) -> Job {
-    guard version.follows(.oneSetOfDefaults) else { return self }
-    var job = self
-    job.edition = nil
-    return job
-  }
 
   /// The job with its edition's default for every key that it leaves unset.
   var withEditionDefaults: Job {
