@@ -20,25 +20,73 @@ extension Job {
   /// have them, and keeps them until they are changed.
   public var fieldsWithoutEffect: [FieldWithoutEffect] {
     var found: [FieldWithoutEffect] = []
-    if let concurrency, !concurrency.keyPointer.isEmpty, concurrency.limitPerKey == 0 {
-      found.append(
-        FieldWithoutEffect(
-          "concurrency.key_pointer",
-          "concurrency.limit_per_key is not set; set that limit, or remove the pointer"))
+    func add(_ path: String, if isIdle: Bool, _ reason: @autoclosure () -> String) {
+      if isIdle { found.append(FieldWithoutEffect(path, reason())) }
     }
-    if approval == Approval() {
-      found.append(
-        FieldWithoutEffect(
-          "approval",
-          "it is empty, so executions would start without approval; set approval.by, or remove it"))
+    add(
+      "concurrency.key_pointer",
+      if: concurrency?.keyPointer.isEmpty == false && concurrency?.limitPerKey == 0,
+      "concurrency.limit_per_key is not set; set that limit, or remove the pointer")
+    add(
+      "approval", if: approval == Approval(),
+      "it is empty, so executions would start without approval; set approval.by, or remove it")
+    // Responses show these defaults although nobody has set them, and clients send them back.
+    let shown = (retries: UInt32(3), timeout: TimeSpan.minutes(5), maxDelay: TimeSpan.minutes(5))
+    if let delay = retry?.delay, let maximum = retry?.maxDelay {
+      add(
+        "retry.max_delay", if: delay > maximum && maximum != shown.maxDelay,
+        "retry.delay is longer; raise the maximum, or remove it")
     }
-    // Responses can show the default maximum of five minutes, and clients send it back.
-    if let delay = retry?.delay, let maximum = retry?.maxDelay, delay > maximum,
-      maximum != .minutes(5)
-    {
-      found.append(
-        FieldWithoutEffect(
-          "retry.max_delay", "retry.delay is longer; raise the maximum, or remove it"))
+    if !runsCommands {
+      let why = "the job has no command; remove the field"
+      add("shell", if: !shell.isEmpty, why)
+      add("input", if: !input.isEmpty, why)
+      add("stop_on_error", if: stopOnError != nil, why)
+    }
+    if handler.isEmpty {
+      let why = "the job has no handler; remove the field"
+      add("await_work", if: awaitWork != nil, why)
+      add("timeouts.max_overrun", if: timeouts?.maxOverrun != nil, why)
+    }
+    if steps.isEmpty {
+      add("may_move", if: mayMove != nil, "the job has no steps; remove the field")
+      add(
+        "ssh_hosts", if: sshHosts != nil && !isCommand,
+        "only commands run on SSH hosts; remove the field")
+    }
+    if !steps.isEmpty, !hasStepCommands {
+      let why = """
+        a job whose steps all run other jobs does not itself run on a worker; set the field on the \
+        steps' jobs instead
+        """
+      let (retries, timeout) = (retry?.retries ?? 0, timeouts?.attempt ?? .zero)
+      add("config", if: !config.isEmpty, why)
+      add("resources", if: resources != nil && resources != ResourceLimits(), why)
+      add("secrets", if: !secrets.isEmpty, why)
+      add("environment", if: !environment.isEmpty, why)
+      add("user", if: !user.isEmpty, why)
+      add("rate", if: rate != nil && rate != RateLimit(), why)
+      add("retry.retries", if: retries > 0 && retries != shown.retries, why)
+      add("timeouts.attempt", if: timeout > .zero && timeout != shown.timeout, why)
+      add("timeouts.progress", if: timeouts?.progress ?? .zero > .zero, why)
+    }
+    let hasCleanup = steps.contains(where: \.isCleanup)
+    // Apply rejects a job with more steps.
+    for (index, step) in steps.prefix(100).enumerated() {
+      let name = step.name.prefix(bytes: 255)
+      if step.shareWorkspace != nil {
+        add(
+          "steps[\(index)].share_workspace", if: !step.runsJob || !workspace,
+          step.runsJob
+            ? "the flow has no workspace for step '\(name)'; set workspace: true, or remove the field"
+            : "step '\(name)' does not run another job; remove the field")
+      }
+      // For a step that runs a job, the field also decides on which host its work is cleaned up.
+      if step.spread == false, !(step.runsJob && hasCleanup) {
+        add(
+          "steps[\(index)].spread", if: !step.on.isEmpty,
+          "'on' selects the hosts of step '\(name)'; remove one of the two")
+      }
     }
     return found
   }

@@ -124,6 +124,9 @@ package struct FileObject {
     var problem = refusal
     var what = Substring(refusal.message)
     if what.hasPrefix(refusal.field + ": ") { what = what.dropFirst(refusal.field.count + 2) }
+    if what.hasPrefix(refusal.field + " has ") {
+      what = "the field" + what.dropFirst(refusal.field.count)
+    }
     let missing = found.path == path && isInside ? refusal.field.dropFirst(prefix.count) : ""
     problem.message = "\(found.place): \(found.name)\(missing): \(what)"
     return problem

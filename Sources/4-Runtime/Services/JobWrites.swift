@@ -131,7 +131,9 @@ struct JobWrites {
     } else {
       var job = try? Job(decoding: bytes)
       if kind == .createJob, let made = job { job?.nextRunTime = firstRun(of: made) }
-      if kind == .rollbackJob, let made = job { job?.codedWarnings += made.syncWarnings() }
+      if kind == .rollbackJob, let made = job {
+        job?.codedWarnings += made.syncWarnings() + made.ignoredFieldWarnings()
+      }
       check([job], call) { jobs in
         call.respond(jobs[0]?.encoded() ?? bytes, at: answer.position)
       }

@@ -4,7 +4,7 @@ import Units
 
 @testable import Services
 
-/// A job is warned about keys without effect, unusable outputs and reboots that it does not expect.
+/// A job is warned about workspaces and outputs that it cannot use, and reboots that it does not expect.
 @Suite struct DefinitionWarningTests {
   private static let writesFile = #"echo file=1 >> "$CARILLON_OUTPUT""#
   private static let others = [
@@ -90,19 +90,12 @@ import Units
     #expect(warnings(Job(command: command)) == [])
   }
 
-  @Test func keysWithoutEffect() throws {
+  @Test func workspacesThatCannotBeUsed() throws {
     func idle(_ job: Job, _ change: (inout Job) -> Void = { _ in }) -> [String] {
       warnings(job, change).filter { $0.code == .fieldWithoutEffect }.flatMap(\.subjects)
     }
-    let keys = Job(handler: "h", stopOnError: true, mayMove: false)
-    #expect(idle(keys) == ["mayMove", "stopOnError"])
-    let remote = Job(handler: "h", sshHosts: true)
-    #expect(idle(remote) == ["sshHosts"])
-    #expect(idle(remote) { ($0.handler, $0.command) = ("", "x") } == [])
-    let shared = try flow("sub share-workspace")
-    #expect(idle(shared) == ["shareWorkspace"] && idle(shared) { $0.workspace = true } == [])
+    #expect(idle(try flow("sub share-workspace")) { $0.workspace = true } == [])
     #expect(idle(try flow("plain share-workspace")) { $0.workspace = true } == ["shareWorkspace"])
-    #expect(idle(try flow("plain on=a=b spread=false")) == ["spread"])
     var user = try flow("a -- ls $CARILLON_WORKSPACE")
     #expect(idle(user) == ["workspace"])
     user.workspace = true

@@ -5,6 +5,7 @@ CARILLON_FIELDS, a regular expression over `METHOD:PATH`, selects cases."""
 import os
 import re
 import subprocess
+import tempfile
 import threading
 import time
 import unittest
@@ -257,6 +258,8 @@ class Fields(unittest.TestCase):
             ),
             ("retry.max_delay", "retry.maxDelay", {"retry": {"delay": "61s", "max_delay": "60s"}}),
             ("approval", None, {"approval": {}}),
+            ("shell", "shell", {"shell": "/bin/bash"}),
+            ("may_move", "mayMove", {"may_move": False}),
         ]:
             with self.subTest(field):
                 w = World(self.api)
@@ -304,13 +307,30 @@ class Fields(unittest.TestCase):
             with self.subTest(name):
                 self.assertIn(f"{field} has no effect", warnings(self.api.send(name, request))[0])
 
-    def test_what_only_attempts_use_warns_beside_steps(self):
+    def test_what_only_attempts_use_is_rejected_beside_steps_unless_it_is_a_default(self):
         step, name = World(self.api).job, World(self.api).name
         self.api("CreatePool", pool={"name": name, "units": 1})
         job = {"name": name, "steps": [{"name": step}], "retry": {"retries": 1}}
-        found = warnings(self.api("CreateJob", job=job))
+        self.assert_has_no_effect("job.retry.retries", "CreateJob", job=job)
+        found = warnings(self.api("CreateJob", job=job | {"retry": {"retries": 3}}))
         found += warnings(self.api("Enqueue", job=name, pools=[{"pool": name}]))
         self.assertEqual([one.split()[0] for one in found], ["retry.retries"])
+
+    def test_clusterctl_locates_a_field_without_effect(self):
+        name = World(self.api).name
+        file = f"name: {name}\nhandler: a.sh\nmayMove: true\n"
+        self.assertRegex(
+            self.clusterctl("job apply -f -", given=file)[1],
+            "line 3: mayMove: the field has no effect: the job has no steps",
+        )
+        manifest = f"name: {name}\ncapabilities:\n  jobs:\n    handlers:\n"
+        manifest += f"      - name: {name}\n        command: id\n        maxOverrun: 1m\n"
+        with tempfile.TemporaryDirectory() as folder:
+            Path(folder, "module.yaml").write_text(manifest)
+            self.assertRegex(self.clusterctl("module validate", folder)[0], ":7:.*no handler")
+            self.assertRegex(
+                self.clusterctl("module apply", folder)[1], "(?s)(?=.*\\b7\\b).*no handler"
+            )
 
     def test_an_update_warns_only_of_what_its_mask_names(self):
         job = {"name": World(self.api).job, "target": {"mode": "ONE", "wave": 2}}

@@ -83,7 +83,7 @@ class Defaults(NodeCase):
 
     def test_a_key_that_changes_a_default_is_exported_and_leaves_with_its_file(self):
         self.ctl("job", "create", "other", "--step", "a -- true")
-        own = {"mayMove": True, "stopOnError": False, "sshHosts": False}
+        own = {"mayMove": True, "stopOnError": False, "sshHosts": False, "workspace": True}
         of_step = {"spread": True, "shareWorkspace": False, "repeatOnChange": False}
         plain = {"name": "flow", "steps": [STEP, {"name": "b", "command": SCRIPT}]}
         self.apply(json.dumps(plain | own | {"steps": [STEP | of_step, plain["steps"][1]]}))

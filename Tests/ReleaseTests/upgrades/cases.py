@@ -66,6 +66,8 @@ JOBS: list[Case] = [
     ("JobService.CreateJob", "", {"job": {"name": "dry-~", "handler": "h"}, "validate_only": True}),
     ("JobService.CreateJob", "ALREADY_EXISTS", {"job": {"name": "bare-~", "handler": "h"}}),
     ("JobService.CreateJob", "FIELD_INVALID", {}),
+    ("JobService.CreateJob", "FIELD_INVALID / ", {"job": {
+        "name": "idle-~", "handler": "h", "shell": "/bin/sh"}, "validate_only": True}),
     ("JobService.CreateJob", "NAME_INVALID", {"job": {"handler": "h"}}),
     ("JobService.CreateJob", "", {"job": {"name": "camelCase-~", "handler": "h"}}),
     ("JobService.CreateJob", "NAME_INVALID", {"job": {"name": "No Spaces ~", "handler": "h"}}),
@@ -457,6 +459,8 @@ MODULES: list[Case] = [
     ("ModuleService.ApplyModule", "FIELD_INVALID", {"manifest": manifest("2"), "bundle": "~"}),
     ("ModuleService.ApplyModule", "FIELD_INVALID", {"manifest": manifest("2", colour="red")}),
     ("ModuleService.ApplyModule", "FIELD_INVALID", {"manifest": manifest("2", ONE, ONE)}),
+    ("ModuleService.ApplyModule", "FIELD_INVALID / ", {
+        "manifest": manifest("2", ONE | {"shell": "/bin/sh"}), "bundle": "$first", "validate_only": True}),
     ("ModuleService.ApplyModule", "FIELD_INVALID", {"manifest": manifest("2", {**ONE, "handler": "../up"})}),
     ("ModuleService.ApplyModule", "FIELD_INVALID", {"manifest": manifest("2", {**ONE, "retries": -1})}),
     ("ModuleService.ApplyModule", "ALREADY_EXISTS", {"manifest": manifest("2", {**ONE, "name": "ticks"})}),

@@ -90,7 +90,20 @@ extension Checks {
       add(found.field, .fieldInvalid, found.description)
     }
     if omitsProblems || !check.isComplete { response.problems.append(omission) }
-    if response.problems.isEmpty { response.module = check.module }
+    guard response.problems.isEmpty else { return response }
+    response.module = check.module
+    // These are warnings, because only the stored jobs decide whether an apply rejects the fields.
+    let idle = ParsedManifest(manifest, at: version).jobs.enumerated().flatMap { index, job in
+      job.fieldsWithoutEffect.map { (field: $0, job: index) }
+    }
+    for (field, job) in idle.prefix(ManifestCheck.maximum) {
+      let text = """
+        an apply rejects this field unless the stored job already has it, because it has no effect: \
+        \(field.reason)
+        """
+      add(IgnoredFields.pointer(to: field, ofJob: job, in: tree), .fieldInvalid, text)
+    }
+    for index in response.problems.indices { response.problems[index].warning = true }
     return response
   }
 

@@ -1,3 +1,4 @@
+internal import APISchema
 internal import Messages
 internal import StateMachine
 internal import Units
@@ -36,27 +37,97 @@ enum IgnoredFields {
   static func check(_ request: UpdateJobRequest) -> Check? {
     guard let job = request.job else { return nil }
     guard !request.updateMask.isEmpty else { return check(jobs: [job]) { _ in "job" } }
-    guard job.concurrency?.keyPointer.isEmpty == false || job.retry?.maxDelay != nil else {
-      return nil
-    }
     return { machine in
       guard let stored = machine.writtenJob(job.name.isEmpty ? job.id : job.name),
         let result = machine.job(stored, after: request)
       else { return nil }
       let named = added(to: result, since: stored).first { field in
-        request.updateMask.contains { field.path == $0 || field.path.hasPrefix($0 + ".") }
+        request.updateMask.contains { path in
+          zip(parts(of: path), parts(of: field.path)).allSatisfy { $0 == $1 }
+        }
       }
       return named.map { failure($0, at: "job.") }
     }
   }
 
+  /// Returns the fields without effect that `stored` lacks, or has with another value.
   private static func added(to job: Job, since stored: Job?) -> [FieldWithoutEffect] {
-    guard var kept = stored else { return job.fieldsWithoutEffect }
-    // A field whose value changes counts as new.
-    if kept.concurrency?.keyPointer != job.concurrency?.keyPointer { kept.concurrency = nil }
-    if kept.retry?.maxDelay != job.retry?.maxDelay { kept.retry = nil }
-    let tolerated = kept.fieldsWithoutEffect
-    return job.fieldsWithoutEffect.filter { !tolerated.contains($0) }
+    let fields = job.fieldsWithoutEffect
+    guard let stored, !fields.isEmpty else { return fields }
+    var job = job
+    // Apply rejects a job with more steps. Until then, they must not make the comparison expensive.
+    job.steps = Array(job.steps.prefix(100))
+    let (new, old) = (WireView(job.encoded()), WireView(stored.encoded()))
+    let tolerated = Set(stored.fieldsWithoutEffect.map { Setting($0, in: old) })
+    return fields.filter { !tolerated.contains(Setting($0, in: new)) }
+  }
+
+  /// Splits a path such as `steps[2].spread` into its names and indexes.
+  private static func parts(of path: String) -> [String] {
+    path.split(whereSeparator: ".[]".contains).map { String($0) }
+  }
+
+  /// A field without effect and its value, in a form that stays equal when a client reads a job and
+  /// sends it back.
+  private struct Setting: Hashable {
+    /// The path omits a step's index, because steps can move. The reason has the step's name.
+    private var path: [String] = []
+    private let reason: String
+    private var values: [Bytes] = []
+
+    init(_ idle: FieldWithoutEffect, in job: WireView) {
+      reason = idle.reason
+      var (messages, type) = ([job], Schema.api[Job.typeName])
+      for part in IgnoredFields.parts(of: idle.path) {
+        if let index = Int(part) {
+          messages = Array(messages.dropFirst(index))
+          continue
+        }
+        guard let field = type?[part], let message = messages.first else { return }
+        path.append(part)
+        (messages, type) = (message.messages(field.number), Schema.api.type(of: field))
+        values = Self.values(of: field, in: message)
+      }
+    }
+
+    private static func values(of field: APISchema.Field, in message: WireView) -> [Bytes] {
+      if field.kind == .json, let json = try? JSON(parsing: Bytes(message.content(field.number))) {
+        return [Bytes(json.encoded.utf8)]
+      }
+      let all = message.filter { $0.number == field.number }.map { $0.encoded(in: message.bytes) }
+      return field.kind == .map ? all.sorted { $0.lexicographicallyPrecedes($1) } : all
+    }
+  }
+
+  // MARK: Manifests
+
+  /// Returns the error for the first field without effect that a manifest adds to one of its jobs.
+  /// - Parameter jobs: the manifest's jobs, followed by its listeners.
+  static func failure(
+    of request: ApplyModuleRequest, _ manifest: JSON, jobs: [Job],
+    in machine: borrowing StateMachine
+  ) -> Failure? {
+    // The name of a listener can depend on the stored module.
+    guard let names = machine.handlers(declaredBy: request)?.handlers.map(\.job) else { return nil }
+    for (index, (job, name)) in zip(jobs, names).enumerated() {
+      guard let field = added(to: job, since: machine.writtenJob(name)).first else { continue }
+      let path = "manifest" + pointer(to: field, ofJob: index, in: manifest)
+      return failure(FieldWithoutEffect(path, field.reason))
+    }
+    return nil
+  }
+
+  /// Returns the JSON pointer to a field in a manifest.
+  /// - Parameter index: the job's index among the manifest's jobs, followed by its listeners.
+  static func pointer(to field: FieldWithoutEffect, ofJob index: Int, in manifest: JSON) -> String {
+    let handlers = "/capabilities/jobs/handlers"
+    var count = 0
+    if case .array(let items)? = manifest.value(at: handlers) { count = items.count }
+    let job =
+      index < count ? "\(handlers)/\(index)" : "/capabilities/events/listeners/\(index - count)"
+    let short = JobKeys.paths[Job.typeName]?.first { $0.value == field.path }?.key
+    return "\(job)/"
+      + (short ?? parts(of: field.path).map(JobKeys.camelCase).joined(separator: "/"))
   }
 
   // MARK: Schedules

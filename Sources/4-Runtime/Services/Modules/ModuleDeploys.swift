@@ -17,6 +17,7 @@ struct ModuleDeploys {
     let manifest: ParsedManifest
     let json: JSON
     let jobs: [Job]
+    let hasFieldsWithoutEffect: Bool
     var warnings: [Warning]
 
     init(_ body: Bytes, at version: UInt32) {
@@ -24,14 +25,23 @@ struct ModuleDeploys {
       manifest = ParsedManifest(request.manifest, at: version)
       json = (try? JSON(parsing: request.manifest)) ?? .null
       jobs = manifest.jobs
+      hasFieldsWithoutEffect = jobs.contains { !$0.fieldsWithoutEffect.isEmpty }
       warnings = ModuleDeploys.ignoredKeyWarnings(about: jobs, in: json)
     }
   }
 
-  func submit(_ command: Command, for call: NodeCall, completion: @escaping NodeCompletion) {
+  /// - Parameter isRollback: whether the cluster has accepted the manifest before, so that its jobs may
+  ///   have fields without effect.
+  func submit(
+    _ command: Command, isRollback: Bool = false, for call: NodeCall,
+    completion: @escaping NodeCompletion
+  ) {
     let version = context.node.machineVersion
     context.checkOffLoop(bytes: command.body.count, refused: { completion(.failure($0)) }) {
-      prepared in
+      (prepared: Prepared) in
+      if !isRollback, let failure = ignoredField(in: prepared) {
+        return context.submit(command, after: { $0(failure) }, for: call, completion: completion)
+      }
       context.definitionWarnings(about: prepared.jobs, for: call) { found in
         var prepared = prepared
         for (job, warnings) in zip(prepared.jobs, found) {
@@ -43,6 +53,14 @@ struct ModuleDeploys {
       }
     } work: {
       Prepared(command.body, at: version)
+    }
+  }
+
+  private func ignoredField(in prepared: Prepared) -> Failure? {
+    guard prepared.hasFieldsWithoutEffect else { return nil }
+    context.node.cache(prepared.manifest)
+    return context.node.readMachine {
+      IgnoredFields.failure(of: prepared.request, prepared.json, jobs: prepared.jobs, in: $0)
     }
   }
 
@@ -116,8 +134,9 @@ struct ModuleDeploys {
       let stated = ["retries": "retry.retries", "timeout": "timeouts.attempt"].filter {
         item[$0.key] != nil
       }
-      return job.withoutShownDefaults(except: Array(stated.values))
+      let warnings = job.withoutShownDefaults(except: Array(stated.values))
         .launchWarnings(deniesNetwork: item["resources"]?["network"] == .bool(false))
+      return (job.ignoredFieldWarnings() + warnings)
         .map { $0.prefixed(with: job.name.isEmpty ? job.handler : job.name) }
     }
   }

@@ -96,7 +96,7 @@ struct ModuleService {
           guard case .success(let body) = answer.result else {
             return context.finish(call, answer, header) { ModuleService.module(of: $0) }
           }
-          deploys.submit(Command(header, body: body), for: call) {
+          deploys.submit(Command(header, body: body), isRollback: true, for: call) {
             call.finish(ModuleService.module(of: $0))
           }
         }

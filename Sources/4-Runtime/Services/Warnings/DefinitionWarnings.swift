@@ -3,8 +3,8 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// Finds the keys of a job that have no effect, and reboots that the job does not expect. It reads
-/// commands, so it runs on another thread.
+/// Finds the workspaces and outputs that a flow cannot use, and reboots that a job does not expect. It
+/// reads commands, so it runs on another thread.
 struct DefinitionWarnings {
   private let jobs: [String: Job]
   /// The outputs that each job visibly writes, by the job's name.
@@ -20,17 +20,12 @@ struct DefinitionWarnings {
 
   /// A quick test that excludes most jobs.
   static func mayApply(to job: Job) -> Bool {
-    !job.steps.isEmpty || idleKeys(of: job).contains(where: \.isIdle)
-      || job.successExitCodes.contains(255)
+    !job.steps.isEmpty || job.successExitCodes.contains(255)
       || RebootCommand.isMentioned(in: job.command)
   }
 
   mutating func warnings(about job: Job) -> [Warning] {
-    let idle = Self.idleKeys(of: job).compactMap { key, isIdle, why -> Warning? in
-      isIdle
-        ? Warning(.fieldWithoutEffect, about: key, message: "\(key) has no effect: \(why)") : nil
-    }
-    return idle + idleStepKeys(of: job).compactMap { $0.warning(.fieldWithoutEffect) }
+    missingWorkspaces(of: job).compactMap { $0.warning(.fieldWithoutEffect) }
       + Self.reboots(of: job).compactMap { $0.warning(.rebootNotExpected) }
       + unusableOutputs(of: job).compactMap { $0.warning(.fieldWithoutEffect) }
   }
@@ -54,25 +49,9 @@ struct DefinitionWarnings {
 
   private func job(of step: FlowStep) -> Job? { step.runsJob ? jobs[step.jobName] : nil }
 
-  // MARK: Keys without effect
+  // MARK: Workspaces
 
-  private static func idleKeys(of job: Job) -> [(key: String, isIdle: Bool, why: String)] {
-    [
-      ("mayMove", job.mayMove != nil && job.steps.isEmpty, "the job has no steps"),
-      ("stopOnError", job.stopOnError != nil && !job.runsCommands, "the job has no command"),
-      ("awaitWork", job.awaitWork != nil && job.handler.isEmpty, "the job has no handler"),
-      (
-        "maxOverrun", job.timeouts?.maxOverrun != nil && job.handler.isEmpty,
-        "the job has no handler"
-      ),
-      (
-        "sshHosts", job.sshHosts != nil && !job.isCommand && job.steps.isEmpty,
-        "only commands run on SSH hosts"
-      ),
-    ]
-  }
-
-  private func idleStepKeys(of flow: Job) -> [Finding] {
+  private func missingWorkspaces(of flow: Job) -> [Finding] {
     let steps = flow.steps
     let outside = steps.filter { step in
       (!flow.workspace || !step.on.isEmpty || step.spread == true)
@@ -87,13 +66,9 @@ struct DefinitionWarnings {
       Finding(
         "shareWorkspace",
         steps.filter {
-          $0.shareWorkspace != nil
-            && (!flow.workspace || !$0.runsJob || job(of: $0)?.workspace == false)
-        }, "shareWorkspace has no effect unless the step runs a job, and both jobs have a workspace"
-      ),
-      Finding(
-        "spread", steps.filter { $0.spread == false && !$0.on.isEmpty },
-        "spread: false has no effect, because 'on' selects the step's hosts"),
+          $0.shareWorkspace != nil && flow.workspace && job(of: $0)?.workspace == false
+        },
+        "shareWorkspace has no effect, because the step's job has no workspace"),
     ]
   }
 

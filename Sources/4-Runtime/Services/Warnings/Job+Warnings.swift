@@ -3,8 +3,8 @@ internal import StateMachine
 internal import Units
 
 extension Job {
-  /// Returns warnings about fields whose effect depends on other fields. For an update, call this
-  /// on the resulting job.
+  /// Returns warnings about fields that are not rejected, because a run or a worker can give them an
+  /// effect, or because they have their default values. For an update, call this on the resulting job.
   ///
   /// - Parameter deniesNetwork: whether the request explicitly sets `resources.network` to false,
   ///   which a decoded message cannot show.
@@ -13,8 +13,6 @@ extension Job {
     let outside = "it applies only in a sandbox; set the job's isolation to sandbox"
     let isOutside = isolation != .sandbox
     for (path, isIdle, why) in [
-      ("shell", !runsCommands && !shell.isEmpty, "the job has no command"),
-      ("input", !runsCommands && !input.isEmpty, "the job has no command"),
       ("writable_paths", isOutside && !writablePaths.isEmpty, outside),
       ("resources.network", isOutside && deniesNetwork, outside),
       (
@@ -78,6 +76,7 @@ extension Job {
     }
   }
 
+  /// These are not errors, because `clusterctl run --target` sends the job's waves with its request.
   private var targetWarnings: [Warning] {
     guard let target else { return [] }
     return (target.ignoredFieldWarnings + target.warnings(forLauncher: launcher)).map {
@@ -103,14 +102,13 @@ extension Job {
     return job
   }
 
+  /// `fieldsWithoutEffect` has these fields only if they differ from their defaults.
   private var stepWarnings: [Warning] {
     guard !steps.isEmpty, !hasStepCommands else { return [] }
+    let defaults = JobDefinition()
     let fields: [(path: String, isSet: Bool)] = [
-      ("config", !config.isEmpty), ("resources", resources != nil),
-      ("secrets", !secrets.isEmpty), ("environment", !environment.isEmpty), ("user", !user.isEmpty),
-      ("rate", rate != nil), ("retry.retries", retry?.retries ?? 0 > 0),
-      ("timeouts.attempt", timeouts?.attempt ?? .zero > .zero),
-      ("timeouts.progress", timeouts?.progress ?? .zero > .zero),
+      ("retry.retries", retry?.retries == defaults.attempts - 1),
+      ("timeouts.attempt", timeouts?.attempt == defaults.timeout),
     ]
     let why = """
       a job whose steps all run other jobs does not itself run on a worker; set the field on the \

@@ -6,11 +6,13 @@ internal import Units
 extension Job {
   /// Returns warnings about the fields without effect that `IgnoredFields` lets a stored job keep.
   ///
-  /// - Parameter mask: the mask of an update, which is warned only about the parts that it changes.
+  /// - Parameter mask: the mask of an update, which is warned only about the parts that it affects.
   func ignoredFieldWarnings(mask: [String] = []) -> [Warning] {
     let changed = mask.map { $0.prefix { $0 != "." } }
+    // These fields decide which of the others apply.
+    let affectsAll = mask.contains { ["command", "handler", "steps", "workspace"].contains($0) }
     return fieldsWithoutEffect.filter {
-      mask.isEmpty || changed.contains($0.path.prefix { $0 != "." })
+      mask.isEmpty || affectsAll || changed.contains($0.path.prefix { $0 != "." })
     }
     .map { Warning(.fieldWithoutEffect, about: $0.path, message: $0.message) }
   }
