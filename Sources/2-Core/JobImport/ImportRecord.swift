@@ -12,7 +12,8 @@ struct ImportRecord: Equatable {
     /// The host, or whatever else `--on` specified.
     case scope = "@scope"
     case origin = "@origin"
-    /// Present while the job keeps the defaults of release 0.3.0.
+    /// Releases up to 0.6.0 wrote this if the values are the defaults of 0.3.0. The next import migrates
+    /// such a record.
     case earlierDefaults = "@earlier"
     /// The working job that was deleted in favor of this paused one. The cluster reads this entry, and
     /// reports the pause.

@@ -118,17 +118,6 @@ public struct ImportedJob: Sendable {
   var origin: String? {
     line.map { JobName.hash(([$0.file, job.user] + $0.titleWords).joined(separator: "\0")) }
   }
-
-  /// Switches to the defaults of release 0.3.0: a run waits for its background processes, and only
-  /// full email addresses are notified.
-  mutating func useEarlierDefaults(keepingOutput: Bool) {
-    if job.keepBackground { (job.keepBackground, job.waitForBackground) = (false, true) }
-    if !keepingOutput { job.mailsOutput = false }
-    guard recipients == .mailTo || recipients == .user else { return }
-    let isDefault = recipients == .user
-    job.notify?.to.removeAll { isDefault || !JobCheck.isMailAddress($0) }
-    if job.notify?.to.isEmpty != false { (job.notify, recipients) = (nil, .unstated) }
-  }
 }
 
 extension Job {

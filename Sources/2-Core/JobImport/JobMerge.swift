@@ -1,4 +1,5 @@
 public import Messages
+import StateMachine
 import Units
 
 /// A three-way merge of a line or timer into its job. Each value that has changed in the file since
@@ -7,8 +8,6 @@ public struct JobMerge: Sendable {
   public struct Options: Sendable {
     /// Whether to replace operators' edits with the imported values.
     public var overwrites = false
-    /// Whether to apply the current defaults to jobs that earlier releases imported.
-    public var updatesDefaults = false
 
     public init() {}
   }
@@ -44,40 +43,23 @@ public struct JobMerge: Sendable {
   public private(set) var finalRecord: String?
   /// The differences between the stored job and the import. Empty for a new job.
   public private(set) var differences: [Difference] = []
-  /// Whether `updatesDefaults` would change the job.
-  public private(set) var hasEarlierDefaults = false
 
   private static let schedulePrefix = "schedules."
   private let overwrites: Bool
   /// The record of the last import, or nil for a job without one.
-  private let base: ImportRecord?
+  private var base: ImportRecord?
   private var record = ImportRecord()
 
   /// - Parameters:
-  ///   - schedules: the schedules that `source.match` has in the cluster.
+  ///   - schedules: the schedules that `one.match` has in the cluster.
   ///   - replaced: the name of an enabled job of the same set that this import deletes.
   public init(
-    _ source: ImportedJob, of result: Import, schedules: [Schedule] = [],
+    _ one: ImportedJob, of result: Import, schedules: [Schedule] = [],
     replacing replaced: String? = nil, options: Options = Options()
   ) {
-    var one = source
     overwrites = options.overwrites
     base = one.match == nil ? ImportRecord() : one.match.flatMap(ImportRecord.init(of:))
-    // A missing record may have been lost, but jobs from release 0.3.0 never kept background
-    // processes.
-    let wasEarlier =
-      base.map { $0[.earlierDefaults] != nil } ?? (one.match?.keepBackground == false)
-    let isEarlier = wasEarlier && !options.updatesDefaults
-    if isEarlier { one.useEarlierDefaults(keepingOutput: result.options.mailsOutput == true) }
-    // A job that was imported without an order group keeps its meaning.
-    let wantsOrder =
-      one.match == nil || base?.entries["order_group"] != nil || options.updatesDefaults
-    if !wantsOrder { one.job.orderGroup = "" }
     job = one.match ?? one.job
-    hasEarlierDefaults =
-      isEarlier
-      && (source.job.keepBackground && job.waitForBackground
-        || source.job.notify != nil && job.notify == nil)
 
     mergeFields(of: one, result.options)
     mergeVariables(of: one, result)
@@ -96,7 +78,6 @@ public struct JobMerge: Sendable {
     }
     (record[.job], record[.identity]) = (JobName.hash(job.name), one.identity)
     (record[.scope], record[.origin]) = (JobName.hash(result.options.scope), one.origin)
-    record[.earlierDefaults] = isEarlier ? "1" : nil
     record[.replaces] = base?[.replaces] ?? (job.isNewlyImported ? replaced : nil)
     var interim = record
     interim.entries.merge(base?.entries.filter { $0.key.hasPrefix(Self.schedulePrefix) } ?? [:]) {
@@ -131,11 +112,18 @@ public struct JobMerge: Sendable {
     if let line = one.line, JobName.stem(of: job.name) == one.hashedName {
       known.merge(["command": line.command, "input": one.job.input, "user": one.job.user]) { $1 }
     }
+    let keptDefaults = fieldsWithOldDefaults(of: one, options)
     var merged = job
     for field in ImportField<Job>.all {
-      if unstated.contains(field.path) {
-        record.entries[field.path] = base?.entries[field.path]
-      } else if merge(field, of: one.job, into: &merged, lastImported: known[field.path]) {
+      record.entries[field.path] = base?.entries[field.path]
+      // With today's default as the last imported value, the job's own value counts as an edit.
+      if keptDefaults.contains(field.path), let hash = ImportRecord.hash(field.text(one.job)) {
+        known[field.path] = field.text(one.job)
+        base?.entries[field.path] = hash
+        record.entries[field.path] = hash
+      }
+      guard !unstated.contains(field.path) else { continue }
+      if merge(field, of: one.job, into: &merged, lastImported: known[field.path]) {
         mask.insert(field.path == "background" ? "wait_for_background" : field.path.parts(".")[0])
         if merged.keepBackground != job.keepBackground { mask.insert("keep_background") }
       }
@@ -143,12 +131,33 @@ public struct JobMerge: Sendable {
     job = merged
   }
 
+  /// Returns the fields whose imported values would change the job only because the release that first
+  /// imported it had other defaults.
+  private func fieldsWithOldDefaults(of one: ImportedJob, _ options: ImportOptions) -> Set<String> {
+    guard one.match != nil else { return [] }
+    var paths: Set<String> = []
+    if job.orderGroup.isEmpty || base?.entries["order_group"] == nil { paths.insert("order_group") }
+    // A missing record may have been lost, but jobs from release 0.3.0 never kept background
+    // processes.
+    guard base.map({ $0[.earlierDefaults] != nil }) ?? !job.keepBackground else { return paths }
+    if one.job.keepBackground { paths.insert("background") }
+    if options.mailsOutput == nil { paths.insert("notify.on") }
+    // That release notified only the full addresses in MAILTO. If those have changed, the file wins.
+    let all = one.recipients == .flag ? [] : one.job.notify?.to ?? []
+    let full = one.recipients == .user ? [] : all.filter { JobCheck.isMailAddress($0) }
+    let isSame = base.map { $0.entries["notify.to"] == JobName.hash(full.joined(separator: ", ")) }
+    if full != all, full.isEmpty || isSame != false { paths.insert("notify.to") }
+    return paths
+  }
+
   /// Whether the import specifies recipients. A default recipient does not replace those set by
   /// `--notify` or by an operator.
   private func statesRecipients(_ one: ImportedJob) -> Bool {
     switch one.recipients {
     case .flag, .mailTo: true
-    case .user: base?.entries["notify.to"] == nil && job.notify?.to.isEmpty != false
+    case .user:
+      job.notify?.to.isEmpty != false
+        && base?.entries["notify.to"].map { $0 == JobName.hash(one.job.user) } != false
     case .silenced: !job.environment.contains(Label("MAILTO", ""))
     case .unstated: false
     }

@@ -79,20 +79,57 @@ struct MergeTests {
     cluster.jobs = [Self.released]
     cluster.jobs[0].command = "fixed"
     cluster.jobs[0].placement?.required = "host = db2"
+    let fields = [
+      "command", "placement.required", "background", "order_group", "notify.to", "notify.on",
+    ]
+    let before = cluster.jobs[0]
     for mask in [["import_record"], []] as [Set<String>] {
-      let merge = cluster.load(Self.backup)[0]
-      #expect(
-        merge.job.name == Self.released.name && merge.mask == mask && merge.hasEarlierDefaults)
+      let merges = cluster.load(Self.backup)
+      var job = merges[0].job
+      job.importRecord = ""
+      #expect(job == before && merges[0].mask == mask)
+      #expect(outcomes(merges) == fields.map { "\($0) EDIT_KEPT" })
     }
-    cluster.options.updatesDefaults = true
-    #expect(
-      outcomes(cluster.load(Self.backup)) == [
-        "command EDIT_KEPT", "placement.required EDIT_KEPT", "background CHANGED",
-        "order_group CHANGED", "notify.to CHANGED",
-        "notify.on CHANGED",
-      ])
-    cluster.options.updatesDefaults = false
-    #expect(cluster.load(Self.backup)[0].mask.isEmpty && cluster.jobs[0].keepBackground)
+    cluster.options.overwrites = true
+    #expect(outcomes(cluster.load(Self.backup)) == fields.map { "\($0) EDIT_REPLACED" })
+    #expect(cluster.jobs[0].keepBackground && cluster.jobs[0].notify?.to == ["ada"])
+    #expect(outcomes(cluster.load(Self.backup)).isEmpty)
+  }
+
+  /// Returns a cluster with the job of release 0.3.0, and the record that release 0.6.0 gave it.
+  private func recordedCluster(notifying addresses: [String]) -> ImportTarget {
+    var cluster = ImportTarget()
+    cluster.jobs = [Self.released]
+    if !addresses.isEmpty { cluster.jobs[0].notify = NotifyPolicy(to: addresses) }
+    let mailTo = "MAILTO='\(addresses.joined(separator: ","))'\n"
+    let entries = cluster.load(mailTo + Self.backup)[0].job.importRecord.split(separator: " ")
+      .filter { !["background=", "order_group=", "notify.on="].contains(where: $0.hasPrefix) }
+    var other = ImportTarget()
+    let waits = other.load("@daily a &")[0].job.importRecord.split(separator: " ")
+      .filter { $0.hasPrefix("background=") }
+    cluster.jobs[0].importRecord = (entries + waits).joined(separator: " ") + " @earlier=1"
+    return cluster
+  }
+
+  @Test(
+    arguments: [
+      ("", [], []), ("MAILTO=root", [], []), ("MAILTO=a@b.org", ["a@b.org"], ["a@b.org"]),
+      ("MAILTO=a@b.org,root", ["a@b.org"], ["a@b.org"]),
+      ("MAILTO=c@d.org", ["a@b.org"], ["c@d.org"]),
+      ("MAILTO=c@d.org,root", ["a@b.org"], ["c@d.org", "root"]),
+    ] as [(String, [String], [String])])
+  func aMigratedRecordLetsOnlyTheFileChangeTheJob(
+    mailTo: String, before: [String], after: [String]
+  ) {
+    var cluster = recordedCluster(notifying: before)
+    for _ in 0..<2 {
+      let merges = cluster.load(mailTo + "\n" + Self.backup)
+      let job = merges[0].job
+      #expect(job.waitForBackground && !job.keepBackground && job.orderGroup.isEmpty)
+      #expect(job.notify == (after.isEmpty ? nil : NotifyPolicy(to: after)))
+      #expect(!job.importRecord.contains("@earlier"))
+      #expect(outcomes(merges).contains("background EDIT_KEPT"))
+    }
   }
 
   @Test func aRunThatWaitsFromBeforeIsNotStartedByAnImport() {
@@ -100,8 +137,8 @@ struct MergeTests {
     cluster.jobs = [Self.released]
     (cluster.jobs[0].enabled, cluster.jobs[0].counts) = (false, [Count(name: "WAITING", count: 1)])
     #expect(cluster.load(Self.backup)[0].mask.isEmpty)
-    for updatesDefaults in [true, false] {
-      cluster.options.updatesDefaults = updatesDefaults
+    for overwrites in [true, false] {
+      cluster.options.overwrites = overwrites
       let job = cluster.load(Self.backup)[0].job
       #expect(job.keepBackground && job.importRecord.isEmpty)
     }
@@ -186,7 +223,7 @@ struct MergeTests {
     #expect(job.name == "db1-a" && job.importSet == "db1-user-ada")
   }
 
-  @Test func onlyNewJobsGetAnOrderGroupUnlessDefaultsAreUpdated() {
+  @Test func onlyNewJobsGetAnOrderGroupUnlessEditsAreOverwritten() {
     var cluster = ImportTarget()
     func groups(_ text: String) -> [String] { cluster.load(text).map(\.job.orderGroup) }
     cluster.load("@daily a")
@@ -195,7 +232,11 @@ struct MergeTests {
     cluster.jobs[0].importRecord = cluster.jobs[0].importRecord.split(separator: " ")
       .filter { !$0.hasPrefix("order_group=") }.joined(separator: " ")
     for _ in 0..<2 { #expect(groups("@daily a\n@daily b") == ["", "db1-user-ada"]) }
-    cluster.options.updatesDefaults = true
+    var moved = cluster
+    moved.jobs[0].placement?.required = "host = db2"
+    #expect(
+      outcomes(moved.load("@daily a", host: "db2")) == ["order_group EDIT_KEPT", "set CHANGED"])
+    cluster.options.overwrites = true
     #expect(groups("@daily a\n@daily b") == ["db1-user-ada", "db1-user-ada"])
   }
 }

@@ -60,6 +60,7 @@ import Testing
     ("job update a --cleanup-scope=needs", "the option '--cleanup-scope' has", "undoes"),
     ("job update a --interruption-uses-retry", "the option '--interruption-uses-retry'", "onLost"),
     ("job create a --handler h --exact-integers", "the option '--exact-integers' has", "Number("),
+    ("import crontab a --update-defaults", "the option '--update-defaults' has", "--overwrite"),
     ("unfreeze --make-up", "unknown option '--make-up'", "'--run-missed'?"),
     ("release --make-up each", "unknown option '--make-up'", "'--run-missed'?"),
     ("consumer update a --reenter 1", "unknown option '--reenter'", "'--max-reentries'?"),

@@ -8,6 +8,8 @@ enum RemovedNames {
     "notice": "use 'clusterctl notification'", "notices": "use 'clusterctl notification'",
     "execution refuse": "use 'clusterctl execution reject'",
     "--cpu-permille": "use --cpu, which takes cores, such as 0.5",
+    "--update-defaults":
+      "use --overwrite, which also replaces manual edits; add --dry-run to see what it would change",
   ]
 
   static func advice(forCommand words: String) -> String? { replacements[words] }

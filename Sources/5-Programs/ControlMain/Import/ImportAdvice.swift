@@ -73,15 +73,4 @@ enum ImportAdvice {
     }
     return warnings
   }
-
-  static func earlierDefaults(_ merges: [JobMerge]) -> String? {
-    let names = merges.filter(\.hasEarlierDefaults).map(\.job.name)
-    guard let first = names.first else { return nil }
-    return
-      """
-      \(first)\(names.count > 1 ? " and \(names.count - 1) more" : ""): the job was imported by \
-      an earlier release, so it waits for its background processes or sends no notifications; \
-      add --update-defaults to apply the current defaults
-      """
-  }
 }

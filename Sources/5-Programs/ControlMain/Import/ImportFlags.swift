@@ -53,13 +53,11 @@ struct ImportFlags: ParsableArguments {
   var prune = false
   @Flag(help: "Overwrite manual edits to the jobs with the values from the files.")
   var overwrite = false
-  @Flag(help: "Apply the current defaults to jobs that an earlier release imported.")
-  var updateDefaults = false
   @OptionGroup var confirmation: Confirmation
 
   func validate() throws {
-    if out != nil, prune || overwrite || updateDefaults {
-      throw ValidationError("--prune, --overwrite and --update-defaults have no effect with --out")
+    if out != nil, prune || overwrite {
+      throw ValidationError("--prune and --overwrite have no effect with --out")
     }
     if let set, set.wholeMatch(of: /[a-z0-9][a-z0-9._-]{0,127}/) == nil {
       throw ValidationError(

@@ -116,7 +116,7 @@ struct ImportRun {
 
   private func send(_ report: inout ImportReport, to cluster: Cluster) async throws {
     var options = JobMerge.Options()
-    (options.overwrites, options.updatesDefaults) = (flags.overwrite, flags.updateDefaults)
+    options.overwrites = flags.overwrite
     let applier = ImportApplier(cluster: cluster)
     let plan = try await applier.plan(&report, options, prunes: flags.prune)
     if flags.dryRun {
@@ -148,7 +148,6 @@ struct ImportRun {
       if crontab == nil { warnings.append(await ImportAdvice.slots(of: flags.host, on: cluster)) }
       if let cluster { warnings += await ImportAdvice.monitoring(of: cluster) }
     }
-    warnings.append(ImportAdvice.earlierDefaults(report.merges))
     // Do not repeat a warning that the cluster has already given.
     if !report.jobs.contains(where: { $0.hasWarning(.noMailDomain) }) {
       let notified = Set(report.jobs.flatMap { $0.notify?.to ?? [] })
