@@ -114,8 +114,8 @@ class FlowParts(unittest.TestCase):
             {"name": "lint", "allow_failure": True},
             {"name": "build", "needs": ["lint"], "when": "SUCCESS"},
             {"name": "ship", "needs": ["build"]},
-            {"name": "alert", "when": "FAILURE"},
-            {"name": "tidy", "when": "ALWAYS"},
+            {"name": "alert", "when": "FAILURE", "undoes_all": True},
+            {"name": "tidy", "when": "ALWAYS", "undoes_all": True},
         ]
         job = self.create("flow", [step | {"command": "a"} for step in steps])
         for failing, skipped, state in ("lint", "alert", "COMPLETED"), ("build", "ship", "FAILED"):
