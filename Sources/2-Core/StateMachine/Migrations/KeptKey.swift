@@ -1,5 +1,5 @@
 public import Messages
-public import Units
+import Units
 
 /// A key with which the migration keeps a job's behaviour, and which the job's next definition must state.
 /// That definition was probably written for the earlier defaults, and may be applied unattended.

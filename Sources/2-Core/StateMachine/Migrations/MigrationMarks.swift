@@ -1,4 +1,4 @@
-import Messages
+public import Messages
 import Units
 
 /// The results of a job's migration that its owner has to review. The raw values are stored.
