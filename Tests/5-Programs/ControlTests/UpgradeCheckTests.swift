@@ -196,6 +196,16 @@ import Units
     }
   }
 
+  @Test(
+    arguments: [
+      (.yaml, "inputs: {dryRun: x}  # t"), (.python, #""inputs": {"dryRun": "x"},  # t"#),
+    ] as [(DefinitionSyntax, String)])
+  func theNamesInAStepsInputsKeepTheirSpelling(syntax: DefinitionSyntax, line: String) {
+    let value = JSON.object([JSON.Member("dryRun", .string("x"))])
+    let finding = JobFinding(kind: .set, key: "inputs", step: "a", value: value, text: "t")
+    #expect(syntax.lines([finding]).last?.hasSuffix(line) == true)
+  }
+
   @Test func aLineThatManyStepsNeedIsShownOnce() {
     let findings = [("a", "spread"), ("b", "spread"), ("b", "undoes"), ("c", "spread")].map {
       JobFinding(kind: .set, key: $0.1, step: $0.0, value: .bool(true), text: "t")

@@ -39,10 +39,10 @@ enum DefinitionSyntax {
     let value = path.dropFirst().reversed().reduce(finding.value ?? .null) {
       .object([JSON.Member($1, $0)])
     }
-    let key = path.first ?? ""
+    let key = name(path.first ?? "")
     // In Python, a job's keys are arguments, and a step is a dictionary.
     let isArgument = self == .python && finding.step.isEmpty
-    let text = isArgument ? "\(name(key))=\(literal(value))" : member(key, value)
+    let text = isArgument ? "\(key)=\(literal(value))" : member(key, value)
     return "\(text)\(self == .yaml ? "" : ",")  \(comment) \(finding.text)"
   }
 
@@ -51,7 +51,9 @@ enum DefinitionSyntax {
   }
 
   private func member(_ key: String, _ value: JSON) -> String {
-    (self == .python ? "\"\(name(key))\"" : key) + ": " + literal(value)
+    // The keys of a step's inputs are the user's own names.
+    let isBare = self != .python && Self.isPlain(key) && !key.contains("-")
+    return (isBare ? key : JSON.string(key).encoded) + ": " + literal(value)
   }
 
   private func literal(_ value: JSON) -> String {

@@ -152,9 +152,9 @@ extension JobFinding {
   private static func omittedKeys(_ job: MigratedJob) -> [JobFinding] {
     let keys = KeptKey.added(to: job.old, in: job.new)
       .filter { job.source.replacesJobs || !$0.step.isEmpty }.map(\.name)
-    return Set(keys).sorted().map {
-      JobFinding(kind: .rejected, key: $0, text: "the definition does not state \($0)")
-    }
+    let names = Set(keys).sorted()
+    let text = "the definition does not state \(names.joined(separator: ", "))"
+    return names.map { JobFinding(kind: .rejected, key: $0, text: text) }
   }
 
   private static func unavoidableChanges(_ job: MigratedJob) -> [JobFinding] {

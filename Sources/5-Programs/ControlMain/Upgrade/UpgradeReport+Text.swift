@@ -76,7 +76,8 @@ extension UpgradeReport {
     let title = group.count == 1 ? "Job " : "\(jobs(group.count)): "
     var lines = wrapped(group.map(\.name).joined(separator: ", "), after: title)
     func sentences(_ kind: JobFinding.Kind, _ title: String) {
-      let texts = findings.filter { $0.kind == kind }.map(\.text)
+      var seen: Set<String> = []
+      let texts = findings.filter { $0.kind == kind && seen.insert($0.text).inserted }.map(\.text)
       if !texts.isEmpty { lines += ["  " + title] + texts.flatMap { wrapped($0, after: "    - ") } }
     }
     func keys(_ kind: JobFinding.Kind, _ verb: String) {
