@@ -98,7 +98,7 @@ import Units
         Job(name: "command", target: Target(count: 2), command: script),
         Job(name: "handler", handler: "h", target: Target(mode: .all)),
       ]
-    let migration = JobMigration(of: jobs, scheduled: [], hasSSHHosts: true)
+    let migration = JobMigration(of: jobs, scheduled: [])
     for job in jobs { #expect(idle(migration.outcome(of: job).job) == [], "\(job.name)") }
   }
 

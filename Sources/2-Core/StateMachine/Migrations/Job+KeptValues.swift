@@ -37,8 +37,8 @@ extension Job {
     return earlier
   }
 
-  /// The failure steps whose needs leave out some of the flow's work. Before machine version 13, a failure
-  /// of that work did not start them. Now it does, unless they undo nothing.
+  /// The failure steps whose needs leave out some of the flow's work. Before machine version 13, a
+  /// failure of that work did not start them. Now it does, unless they undo nothing.
   var partialFailureSteps: [FlowStep] {
     guard steps.contains(where: { $0.when == .failure && !$0.needs.isEmpty }) else { return [] }
     let earlier = earlierSteps

@@ -1,8 +1,8 @@
 public import Messages
 import Units
 
-/// A key with which the migration keeps a job's behaviour, and which the job's next definition must state.
-/// That definition was probably written for the earlier defaults, and may be applied unattended.
+/// A key with which the migration keeps a job's behaviour, and which the job's next definition must
+/// state. That definition was probably written for the earlier defaults, and may be applied unattended.
 public struct KeptKey: Hashable, Sendable {
   /// The name of the step that has the key, or empty for a key of the job.
   public let step: String
