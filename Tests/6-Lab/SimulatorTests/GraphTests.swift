@@ -51,6 +51,8 @@ import Testing
       ("cleanup runs first in a requeue from an inner step", .rewrites, 566),
       ("a failed message does not end a run after its first cleanup", .rewrites, 949),
       ("a migrated flow warns although no command shows its outputs", .release, 11),
+      ("a migrated flow warns if only a cleanup step joins its branches", .release, 194),
+      ("a migrated sub-flow warns if its branches return one output", .release, 168),
       ("an upgraded job keeps skipping the steps after a skipped always step", .release, 140),
     ] as [(String, GraphCheck, UInt64)])
   func rareSituationsFollowTheRules(situation: String, check: GraphCheck, seed: UInt64) {

@@ -37,6 +37,9 @@ extension Job {
     return earlier
   }
 
+  /// Whether the flow has two steps of which neither depends on the other.
+  var hasBranches: Bool { Set(earlierSteps.values.map(\.count)).count < steps.count }
+
   /// The failure steps whose needs leave out some of the flow's work. Before machine version 13, a
   /// failure of that work did not start them. Now it does, unless they undo nothing.
   var partialFailureSteps: [FlowStep] {

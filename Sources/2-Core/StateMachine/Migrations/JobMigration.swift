@@ -15,6 +15,8 @@ public struct JobMigration: Sendable {
   private let jobs: [String: Job]
   /// The jobs that are steps of a flow whose placement may select SSH hosts without naming them.
   private var placedByFlows: Set<String> = []
+  /// The jobs that some step runs.
+  private var subFlows: Set<String> = []
   /// The sub-flows that take over the retries of the steps that run them.
   private var gains: [String: StepRetries] = [:]
 
@@ -30,6 +32,7 @@ public struct JobMigration: Sendable {
         if flow.selectsByExclusion || Job.onlyExcludes(step.on) { place(name) }
       }
     }
+    subFlows = Set(callers.keys)
     // Retries on a sub-flow's own steps apply to all its runs, so nothing else may start it, and its
     // callers must agree. A flow of another module may belong to another team.
     for job in all where !scheduled.contains(job.name) && job.event.isEmpty && !job.atBoot {
@@ -168,9 +171,7 @@ public struct JobMigration: Sendable {
     let readsResults = old.steps.contains {
       (try? StepCondition(parsing: $0.condition))?[.results].isEmpty == false
     }
-    // Two branches may write the same name, even if no command shows that.
-    let hasJoin = old.steps.contains { $0.needs.count > 1 }
-    if old.strictOutputs == false, writesOutputs || readsResults || hasJoin {
+    if old.strictOutputs == false, writesOutputs || readsResults || joinsBranches(old) {
       marks.insert(.outputs)
     }
     if old.cleanupScope == .needs, old.steps.contains(where: \.maySkipAsCleanup) {
@@ -186,6 +187,23 @@ public struct JobMigration: Sendable {
     }
     if old.exactIntegers == false, old.runsJavaScript { marks.insert(.integers) }
     return marks
+  }
+
+  /// Two branches may write the same name, even if no command shows that. Their outputs meet in a step
+  /// that needs both, in a cleanup step, or in what a sub-flow returns.
+  private func joinsBranches(_ flow: Job) -> Bool {
+    let isJoined =
+      subFlows.contains(flow.name) || flow.steps.contains { $0.needs.count > 1 || $0.isCleanup }
+    if isJoined, flow.hasBranches { return true }
+    var (seen, rest) = (Set([flow.name]), flow.steps.count > 1 ? flow.steps : [])
+    while let step = rest.popLast() {
+      guard step.runsJob, let job = jobs[step.jobName], seen.insert(job.name).inserted else {
+        continue
+      }
+      if job.hasBranches { return true }
+      rest += job.steps
+    }
+    return false
   }
 
   private func mayWriteOutputs(_ steps: [FlowStep], _ seen: inout Set<String>) -> Bool {

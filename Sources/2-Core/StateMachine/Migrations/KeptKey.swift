@@ -9,6 +9,12 @@ public struct KeptKey: Hashable, Sendable {
   public let name: String
   public let value: JSON
 
+  /// The key as an update mask spells it.
+  var path: String {
+    (step.isEmpty ? "" : "steps.")
+      + name.map { $0.isUppercase ? "_" + $0.lowercased() : "\($0)" }.joined()
+  }
+
   typealias Table<Message> = [(name: String, value: @Sendable (Message) -> JSON?)]
 
   static let ofJobs: Table<Job> = [

@@ -111,15 +111,18 @@ extension StateMachine {
   // MARK: Later edits
 
   /// Rejects a definition that omits a `KeptKey` which would still matter.
-  func checkKeptKeys(in definition: JobDefinition, replacing slot: Int32, _ path: String)
-    throws(Refusal)
-  {
+  /// - Parameter mask: an update that names a job's key may also remove it.
+  func checkKeptKeys(
+    in definition: JobDefinition, replacing slot: Int32, naming mask: [String] = [], _ path: String
+  ) throws(Refusal) {
     guard jobs[job: slot].migration.contains(.hasKeptKeys) else { return }
     var new = definition.namedMessage
     new.edition = nil
     let asBefore = conversion(ofVersionsOf: slot, running: new.steps)(new)
     let stored = Set(KeptKey.added(to: new, in: currentMessage(of: slot)))
-    let omitted = KeptKey.added(to: new, in: asBefore).filter(stored.contains)
+    let omitted = KeptKey.added(to: new, in: asBefore).filter {
+      stored.contains($0) && !mask.contains($0.path)
+    }
     guard omitted.isEmpty else {
       throw .badLaunch(path, rule: .omitsKeptKeys, text: KeptKey.encoded(omitted, of: new.name))
     }

@@ -93,7 +93,7 @@ extension StateMachine {
     try checkLimits(
       queues: [definition.queue] + (scheduleSet?.queues ?? []),
       schedules: scheduleSet?.growth ?? (addsSchedule ? 1 : 0))
-    try checkKeptKeys(in: definition, replacing: slot, "job")
+    try checkKeptKeys(in: definition, replacing: slot, naming: request.updateMask, "job")
     if merged.steps != before.steps { try checkSteps(of: [definition]) }
     var warnings =
       omissions(of: request, from: before, slot)
