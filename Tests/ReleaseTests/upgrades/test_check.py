@@ -177,8 +177,14 @@ class Check(unittest.TestCase):
         rejected = {
             name for name, job in FILES.items() if self.apply(name, job, "--dry-run").returncode
         }
+        self.assertEqual(FILES.keys() - rejected, {"quiet", "current", "anywhere", "handled"})
+        manual = json.dumps({"name": "manual", "command": SCRIPT})
+        others = {job: ("module", "apply", module) for module, job in MODULES.items()}
+        for name, words in (others | {"manual": ("job", "apply", "-f", "-")}).items():
+            command = BIN / "clusterctl", *words, "--dry-run"
+            if "stopOnError" in self.cluster.run(*command, stdin=manual, statuses=[65]).stderr:
+                rejected.add(name)
         self.assertEqual(rejected, announced)
-        self.assertEqual(FILES.keys() - rejected, {"quiet", "current", "anywhere"})
 
     def test_a_file_that_follows_the_advice_matches_the_migrated_job(self) -> None:
         for name, job in FILES.items():

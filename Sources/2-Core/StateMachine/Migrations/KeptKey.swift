@@ -17,10 +17,11 @@ public struct KeptKey: Hashable, Sendable {
 
   typealias Table<Message> = [(name: String, value: @Sendable (Message) -> JSON?)]
 
+  /// `awaitWork` is missing, because a program with its own worker has no reason to state it.
   static let ofJobs: Table<Job> = [
     ("stopOnError", { $0.stopOnError.map(JSON.bool) }), ("mayMove", { $0.mayMove.map(JSON.bool) }),
     ("includeParts", { $0.includeParts.map(JSON.bool) }),
-    ("sshHosts", { $0.sshHosts.map(JSON.bool) }), ("awaitWork", { $0.awaitWork.map(JSON.bool) }),
+    ("sshHosts", { $0.sshHosts.map(JSON.bool) }),
   ]
 
   static let ofSteps: Table<FlowStep> = [
