@@ -53,6 +53,7 @@ import Testing
       ("a migrated flow warns although no command shows its outputs", .release, 11),
       ("a migrated flow warns if only a cleanup step joins its branches", .release, 194),
       ("a migrated sub-flow warns if its branches return one output", .release, 168),
+      ("a migrated sub-flow warns about its caller's parameters", .release, 631),
       ("an upgraded job keeps skipping the steps after a skipped always step", .release, 140),
     ] as [(String, GraphCheck, UInt64)])
   func rareSituationsFollowTheRules(situation: String, check: GraphCheck, seed: UInt64) {

@@ -15,6 +15,8 @@ public struct JobMigration: Sendable {
   private let jobs: [String: Job]
   /// The jobs that are steps of a flow whose placement may select SSH hosts without naming them.
   private var placedByFlows: Set<String> = []
+  /// The jobs that receive the parameters or the payload of a flow that runs them.
+  private var givenValuesByFlows: Set<String> = []
   /// The jobs that some step runs.
   private var subFlows: Set<String> = []
   /// The sub-flows that take over the retries of the steps that run them.
@@ -29,7 +31,8 @@ public struct JobMigration: Sendable {
       for step in flow.withEditionDefaults.steps where step.runsJob {
         guard let name = jobs[step.jobName]?.name else { continue }
         callers[name, default: []].append((flow, StepRetries(forCommandsOf: step)))
-        if flow.selectsByExclusion || Job.onlyExcludes(step.on) { place(name) }
+        if flow.selectsByExclusion || Job.onlyExcludes(step.on) { reach(name, \.placedByFlows) }
+        if flow.parameters != nil || !step.payload.isEmpty { reach(name, \.givenValuesByFlows) }
       }
     }
     subFlows = Set(callers.keys)
@@ -50,9 +53,10 @@ public struct JobMigration: Sendable {
     jobs = Dictionary(byID + others.map { ($0.name, $0) }) { $1 }
   }
 
-  private mutating func place(_ name: String) {
-    guard let job = jobs[name], placedByFlows.insert(job.name).inserted else { return }
-    for step in job.steps where step.runsJob { place(step.jobName) }
+  /// Adds a job to a set, together with the jobs that it runs.
+  private mutating func reach(_ name: String, _ set: WritableKeyPath<Self, Set<String>>) {
+    guard let job = jobs[name], self[keyPath: set].insert(job.name).inserted else { return }
+    for step in job.steps where step.runsJob { reach(step.jobName, set) }
   }
 
   /// Returns the job as machine version 13 stores it. A job that is already in that form stays the same.
@@ -161,7 +165,8 @@ public struct JobMigration: Sendable {
     var seen: Set<String> = [old.name]
     let writesOutputs = old.steps.count > 1 && mayWriteOutputs(old.steps, &seen)
     let others = old.steps.filter(\.runsJob).compactMap { jobs[$0.jobName] }
-    let hasParameters = ([old] + others).contains { $0.parameters != nil }
+    let hasParameters =
+      givenValuesByFlows.contains(old.name) || ([old] + others).contains { $0.parameters != nil }
     let passesValues =
       old.parameters != nil && !others.isEmpty
       || old.steps.contains { !$0.payload.isEmpty || !$0.forEach.isEmpty }
