@@ -179,6 +179,10 @@ class Check(unittest.TestCase):
         }
         self.assertEqual(FILES.keys() - rejected, {"quiet", "current", "anywhere", "handled"})
         manual = json.dumps({"name": "manual", "command": SCRIPT})
+        # Deploying the same manifest again changes nothing, so only a new release is rejected.
+        for module in MODULES:
+            manifest = self.cluster.directory / module / "module.json"
+            manifest.write_text(manifest.read_text().replace("1.0.0", "1.0.1"))
         others = {job: ("module", "apply", module) for module, job in MODULES.items()}
         for name, words in (others | {"manual": ("job", "apply", "-f", "-")}).items():
             command = BIN / "clusterctl", *words, "--dry-run"
