@@ -2781,6 +2781,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {12, 0, 0, 17, 0, 0},
   {12, 0, 1, 0, 0, 0},
   {12, 0, 1, 0, 0, 0},
+  {13, 0, 1, 0, 0, 0},
+  {13, 0, 1, 2, 5, 0},
   {65534, 0, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0, 0},
   {65535, 0, 0, 0, 0, 0},
@@ -6312,6 +6314,8 @@ const char *const carillon_field_names[] = {
   "inputs",
   "expect_reboot",
   "keep_background",
+  "needs_nothing",
+  "stop_on_error",
   NULL,
   "version",
   "create_time",
@@ -7434,121 +7438,121 @@ const carillon_message_rule carillon_message_rules[] = {
   {2642, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
   {2644, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
   {2646, 103, 65535, 0, 0}, /* carillon.v1.Job */
-  {2749, 30, 12, 0, 0}, /* carillon.v1.FlowStep */
-  {2779, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
-  {2795, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
-  {2799, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
-  {2802, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
-  {2805, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
-  {2810, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {2813, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {2816, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {2819, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2821, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2828, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2833, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2842, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2847, 31, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2878, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2883, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2886, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2889, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2897, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2902, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
-  {2907, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2912, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2915, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2920, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2932, 17, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2949, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2951, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2957, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2962, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2965, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2969, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2983, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2988, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2991, 10, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {3001, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {3005, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {3007, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {3010, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {3016, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {3022, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {3024, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {3026, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {3029, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {3034, 23, 11, 0, 0}, /* carillon.v1.Module */
-  {3057, 8, 1, 0, 0}, /* carillon.v1.Module.Handler */
-  {3065, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {3072, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {3076, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
-  {3089, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {3094, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {3102, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {3104, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {3109, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {3118, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {3120, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {3125, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {3129, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {3132, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {3137, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {3142, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {3146, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {3149, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {3152, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {3159, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {3166, 41, 12, 0, 0}, /* carillon.v1.NoticeSettings */
-  {3207, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {3238, 32, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {3270, 14, 12, 0, 0}, /* carillon.v1.NoticeIncident */
-  {3284, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {3284, 5, 12, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {3289, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {3292, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {3294, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {3297, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {3300, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {3305, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {3309, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {3315, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {3318, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {3321, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {3323, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {3325, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {3327, 14, 65535, 0, 0}, /* carillon.v1.Incident */
-  {3341, 20, 11, 0, 0}, /* carillon.v1.Silence */
-  {3361, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
-  {3366, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
-  {3369, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
-  {3373, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
-  {3376, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
-  {3381, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
-  {3384, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
-  {3386, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {3407, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {3410, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {3412, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {3417, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {3420, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {3425, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {3429, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {3431, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {3433, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {3437, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {3441, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {3446, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {3449, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {3453, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {3458, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {3460, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {3464, 47, 65535, 0, 0}, /* carillon.v1.Settings */
-  {3511, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
-  {3517, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {3517, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {3522, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {3525, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {2749, 32, 13, 0, 0}, /* carillon.v1.FlowStep */
+  {2781, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
+  {2797, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
+  {2801, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
+  {2804, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
+  {2807, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
+  {2812, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {2815, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {2818, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {2821, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {2823, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2830, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2835, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2844, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2849, 31, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2880, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2885, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2888, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2891, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2899, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2904, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
+  {2909, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2914, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2917, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2922, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2934, 17, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2951, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2953, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2959, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2964, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2967, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2971, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2985, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2990, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2993, 10, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {3003, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {3007, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {3009, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {3012, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {3018, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {3024, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {3026, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {3028, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {3031, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {3036, 23, 11, 0, 0}, /* carillon.v1.Module */
+  {3059, 8, 1, 0, 0}, /* carillon.v1.Module.Handler */
+  {3067, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {3074, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {3078, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
+  {3091, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {3096, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {3104, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {3106, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {3111, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {3120, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {3122, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {3127, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {3131, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {3134, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {3139, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {3144, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {3148, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {3151, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {3154, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {3161, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
+  {3168, 41, 12, 0, 0}, /* carillon.v1.NoticeSettings */
+  {3209, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {3240, 32, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {3272, 14, 12, 0, 0}, /* carillon.v1.NoticeIncident */
+  {3286, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {3286, 5, 12, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {3291, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {3294, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {3296, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {3299, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {3302, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {3307, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {3311, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {3317, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {3320, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {3323, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {3325, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {3327, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {3329, 14, 65535, 0, 0}, /* carillon.v1.Incident */
+  {3343, 20, 11, 0, 0}, /* carillon.v1.Silence */
+  {3363, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
+  {3368, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
+  {3371, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
+  {3375, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
+  {3378, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
+  {3383, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
+  {3386, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
+  {3388, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {3409, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {3412, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {3414, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {3419, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {3422, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {3427, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {3431, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {3433, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {3435, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {3439, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {3443, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {3448, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {3451, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {3455, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {3460, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {3462, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {3466, 47, 65535, 0, 0}, /* carillon.v1.Settings */
+  {3513, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
+  {3519, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {3519, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {3524, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {3527, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -8639,5 +8643,5 @@ const char *const carillon_field_replacements[] = {
   [2735] = "Set `onLost: fail` if an interrupted attempt must not be repeated.",
   [2747] = "A function receives integers beyond 2^53 as `bigint`; convert them with `Number()` if needed.",
   [2774] = "To retry each command of a sub-flow, put `retries` on the sub-flow's own steps.",
-  [3528] = NULL,
+  [3530] = NULL,
 };

@@ -508,7 +508,8 @@ public struct FlowStep: WireMessage {
   public var name: String = ""
   /// The name of the job to run. The default is the name of the step, unless the step has a `command`.
   public var job: String = ""
-  /// The names of the steps that must complete first. This step receives their results in its lease.
+  /// The names of the steps that must complete first. This step receives their results in its lease. If no
+  /// step of the flow has `needs` or `needs_nothing`, the steps run in the listed order.
   public var needs: [String] = []
   /// The step's payload, as JSON of at most 16 KiB. The default is the payload of the flow.
   public var payload: Bytes = []
@@ -568,8 +569,12 @@ public struct FlowStep: WireMessage {
   public var expectReboot: Bool = false
   /// If true, the background processes of the step's command keep running after it has exited.
   public var keepBackground: Bool = false
+  /// If true, the step starts at once, like a step with `needs: []` in a job file. The flow's other steps
+  /// then wait only for their own `needs`.
+  public var needsNothing: Bool = false
+  public var stopOnError: Bool?
 
-  public init(name: String = "", job: String = "", needs: [String] = [], payload: Bytes = [], command: String = "", when: FlowStep.When = .unspecified, allowFailure: Bool = false, forEach: String = "", on: String = "", timeout: TimeSpan? = nil, retries: UInt32? = nil, parallel: UInt32 = 0, undoes: [String] = [], undoesNothing: Bool = false, condition: String = "", secrets: [SecretReference] = [], user: String = "", environment: [Label] = [], launcher: String = "", launcherOptions: [Label] = [], retryDelay: TimeSpan? = nil, spread: Bool? = nil, shareWorkspace: Bool? = nil, repeatOnChange: Bool? = nil, retryScope: FlowStep.RetryScope = .unspecified, undoesAll: Bool = false, inputs: [Label] = [], expectReboot: Bool = false, keepBackground: Bool = false) {
+  public init(name: String = "", job: String = "", needs: [String] = [], payload: Bytes = [], command: String = "", when: FlowStep.When = .unspecified, allowFailure: Bool = false, forEach: String = "", on: String = "", timeout: TimeSpan? = nil, retries: UInt32? = nil, parallel: UInt32 = 0, undoes: [String] = [], undoesNothing: Bool = false, condition: String = "", secrets: [SecretReference] = [], user: String = "", environment: [Label] = [], launcher: String = "", launcherOptions: [Label] = [], retryDelay: TimeSpan? = nil, spread: Bool? = nil, shareWorkspace: Bool? = nil, repeatOnChange: Bool? = nil, retryScope: FlowStep.RetryScope = .unspecified, undoesAll: Bool = false, inputs: [Label] = [], expectReboot: Bool = false, keepBackground: Bool = false, needsNothing: Bool = false, stopOnError: Bool? = nil) {
     self.name = name
     self.job = job
     self.needs = needs
@@ -599,6 +604,8 @@ public struct FlowStep: WireMessage {
     self.inputs = inputs
     self.expectReboot = expectReboot
     self.keepBackground = keepBackground
+    self.needsNothing = needsNothing
+    self.stopOnError = stopOnError
   }
 
   public init() {}
@@ -2073,6 +2080,10 @@ extension FlowStep: @unsafe ProtobufCBacked {
     }
     self.expectReboot = unsafe c.pointee.expect_reboot != 0
     self.keepBackground = unsafe c.pointee.keep_background != 0
+    self.needsNothing = unsafe c.pointee.needs_nothing != 0
+    if unsafe c.pointee.stop_on_error_presence_case.rawValue == 31 {
+      self.stopOnError = unsafe c.pointee.stop_on_error != 0
+    }
   }
 
   @inline(never)
@@ -2171,6 +2182,11 @@ extension FlowStep: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.expect_reboot = expectReboot ? 1 : 0
     unsafe c.pointee.keep_background = keepBackground ? 1 : 0
+    unsafe c.pointee.needs_nothing = needsNothing ? 1 : 0
+    if let stopOnError {
+      unsafe c.pointee.stop_on_error_presence_case = .init(rawValue: 31)
+      unsafe c.pointee.stop_on_error = stopOnError ? 1 : 0
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2204,6 +2220,8 @@ extension FlowStep: @unsafe ProtobufCBacked {
     writer.field("inputs", labels: inputs)
     writer.field("expectReboot", expectReboot)
     writer.field("keepBackground", keepBackground)
+    writer.field("needsNothing", needsNothing)
+    if let stopOnError { writer.present("stopOnError", stopOnError) }
     writer.endObject()
   }
 }

@@ -488,7 +488,7 @@ public struct RetryPolicy: WireMessage {
   /// What happens after an attempt was interrupted and it is unknown how much of its work was done.
   public enum OnLost: WireEnum {
     case unspecified
-    /// Start another attempt, which does not count as a retry. This is the default.
+    /// Start another attempt, which does not count as a retry.
     case `repeat`
     /// End the execution as FAILED. If `retries` is 0, the execution is never started twice.
     case fail
@@ -539,18 +539,17 @@ public struct RetryPolicy: WireMessage {
   /// The multiplier for exponential backoff in thousandths, from 1000 to 100000; 2000 doubles each delay.
   /// Default: 2000.
   public var multiplierPermille: UInt32 = 0
-  /// Fail the execution after this many attempts in a row (1 to 100) have lost their worker or run out of
-  /// memory. Default: 3.
+  /// Fail the execution after this many attempts in a row (1 to 100) have lost their worker. Default: 3.
   ///
-  /// Such attempts end as LOST or MEMORY. The execution then fails with the reason POISONED. Unless the
+  /// Such attempts end as LOST. The execution then fails with the reason POISONED. Unless the
   /// limit is 1, an execution that is lost together with others gets up to two more attempts.
   public var lostLimit: UInt32 = 0
   /// Exit codes from 1 to 255 after which the execution is not retried.
   public var finalExitCodes: [Int32] = []
-  /// Whether to start another attempt or fail the execution when an attempt loses its worker, is
-  /// interrupted or runs out of memory. Default: `repeat`.
+  /// Whether to start another attempt or fail the execution when an attempt loses its worker or is
+  /// interrupted. Default: `fail` for a command without retries, and otherwise `repeat`.
   ///
-  /// Such attempts end as LOST, INTERRUPTED or MEMORY.
+  /// Such attempts end as LOST or INTERRUPTED. A cleanup step is repeated unless this field says `fail`.
   public var onLost: RetryPolicy.OnLost = .unspecified
 
   public init(retries: UInt32? = nil, backoff: RetryPolicy.Backoff = .unspecified, delay: TimeSpan? = nil, maxDelay: TimeSpan? = nil, jitterPercent: UInt32 = 0, multiplierPermille: UInt32 = 0, lostLimit: UInt32 = 0, finalExitCodes: [Int32] = [], onLost: RetryPolicy.OnLost = .unspecified) {
@@ -595,7 +594,8 @@ public struct Timeouts: WireMessage {
   /// The default comes from the cluster setting `kill_grace`.
   public var killGrace: TimeSpan?
   /// How long an attempt may keep running after its worker has lost contact with the cluster, such as 6h.
-  /// This is in addition to the worker's session timeout.
+  /// This is in addition to the worker's session timeout. Default: 1h for a command that starts at most
+  /// once, and otherwise 0.
   ///
   /// The session timeout is the cluster setting `session_ttl`. The execution is not started elsewhere
   /// meanwhile.

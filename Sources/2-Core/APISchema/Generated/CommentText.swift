@@ -1024,7 +1024,8 @@ extension Comments {
     carillon.v1.FlowStep.launcher The launcher that runs the step's command. It replaces the job's launcher and all its options.
     carillon.v1.FlowStep.launcher_options The options of the step's launcher. If the step uses the job's launcher, they are added to the job's options, and take precedence.
     carillon.v1.FlowStep.name The name of the step, which must be unique within the job.
-    carillon.v1.FlowStep.needs The names of the steps that must complete first. This step receives their results in its lease.
+    carillon.v1.FlowStep.needs The names of the steps that must complete first. This step receives their results in its lease. If no step of the flow has `needs` or `needs_nothing`, the steps run in the listed order.
+    carillon.v1.FlowStep.needs_nothing If true, the step starts at once, like a step with `needs: []` in a job file. The flow's other steps then wait only for their own `needs`.
     carillon.v1.FlowStep.on A label selector for the workers that run this step. It replaces the flow's placement. In a flow that runs host by host, the step then runs on such a worker on behalf of the current host.
     carillon.v1.FlowStep.parallel The maximum number of the items of `for_each` that run at the same time. 0 means no limit.
     carillon.v1.FlowStep.payload The step's payload, as JSON of at most 16 KiB. The default is the payload of the flow.
@@ -1035,6 +1036,7 @@ extension Comments {
     carillon.v1.FlowStep.secrets Secrets that only this step's command receives, in addition to those of the job.
     carillon.v1.FlowStep.share_workspace Whether the step's job uses the run's workspace, if both jobs have `workspace`. The step then stays on the run's host. The default is true, unless that job has steps or the step leaves the run's host.
     carillon.v1.FlowStep.spread If true, the step and its items leave the run's host, and run on any host that the flow's placement selects. The default is false, unless the step's job chooses its own workers.
+    carillon.v1.FlowStep.stop_on_error Whether the step's command stops at its first failure. The default is the job's setting.
     carillon.v1.FlowStep.timeout The time limit for each attempt of the step. The default is the limit of the job that the step runs.
     carillon.v1.FlowStep.undoes The earlier steps whose work this cleanup step undoes, so that a requeue has to repeat them. A cleanup step must have this field, `undoes_nothing` or `undoes_all`.
     carillon.v1.FlowStep.undoes_all If true, this cleanup step undoes the work of every step that it depends on.
@@ -2317,10 +2319,10 @@ extension Comments {
     carillon.v1.RetryPolicy.delay The delay before the first retry. Default: 1s.
     carillon.v1.RetryPolicy.final_exit_codes Exit codes from 1 to 255 after which the execution is not retried.
     carillon.v1.RetryPolicy.jitter_percent The random variation of each retry delay, from 0 to 100 percent. Default: 20.	In an API request that sets `backoff`, `delay` or `max_delay`, an absent value means no jitter.
-    carillon.v1.RetryPolicy.lost_limit Fail the execution after this many attempts in a row (1 to 100) have lost their worker or run out of memory. Default: 3.	Such attempts end as LOST or MEMORY. The execution then fails with the reason POISONED. Unless the limit is 1, an execution that is lost together with others gets up to two more attempts.
+    carillon.v1.RetryPolicy.lost_limit Fail the execution after this many attempts in a row (1 to 100) have lost their worker. Default: 3.	Such attempts end as LOST. The execution then fails with the reason POISONED. Unless the limit is 1, an execution that is lost together with others gets up to two more attempts.
     carillon.v1.RetryPolicy.max_delay The maximum delay between attempts. Default: 5m.
     carillon.v1.RetryPolicy.multiplier_permille The multiplier for exponential backoff in thousandths, from 1000 to 100000; 2000 doubles each delay. Default: 2000.
-    carillon.v1.RetryPolicy.on_lost Whether to start another attempt or fail the execution when an attempt loses its worker, is interrupted or runs out of memory. Default: `repeat`.	Such attempts end as LOST, INTERRUPTED or MEMORY.
+    carillon.v1.RetryPolicy.on_lost Whether to start another attempt or fail the execution when an attempt loses its worker or is interrupted. Default: `fail` for a command without retries, and otherwise `repeat`.	Such attempts end as LOST or INTERRUPTED. A cleanup step is repeated unless this field says `fail`.
     carillon.v1.RetryPolicy.retries The maximum number of retries after the first attempt. Default: 3 for a handler, and 0 for a command.	Set 0 for no retries. If the field is absent, the default applies.
     carillon.v1.RevokeTokenRequest.principal A principal whose tokens, certificate subjects and bindings are all revoked. Use this field instead of `token`. A user of an issuer may be given by email address, and can no longer sign in with ID tokens that were issued earlier.
     carillon.v1.RevokeTokenRequest.token The ID of the token to revoke.
@@ -2727,7 +2729,7 @@ extension Comments {
     carillon.v1.Timeouts.progress Stop an attempt that reports no progress and writes no output for this long.	The attempt ends as TIMEOUT.
     carillon.v1.Timeouts.start_within Expire an execution that has not started this long after its scheduled time.	The execution ends as EXPIRED.
     carillon.v1.Timeouts.total The maximum duration of an execution, including waits and retries.	The time counts from when the execution could first start. An execution that exceeds the limit ends as TIMEOUT.
-    carillon.v1.Timeouts.without_contact How long an attempt may keep running after its worker has lost contact with the cluster, such as 6h. This is in addition to the worker's session timeout.	The session timeout is the cluster setting `session_ttl`. The execution is not started elsewhere meanwhile.
+    carillon.v1.Timeouts.without_contact How long an attempt may keep running after its worker has lost contact with the cluster, such as 6h. This is in addition to the worker's session timeout. Default: 1h for a command that starts at most once, and otherwise 0.	The session timeout is the cluster setting `session_ttl`. The execution is not started elsewhere meanwhile.
     carillon.v1.Token A credential that authenticates a principal: either a bearer token, or a client certificate with the given `subject`.
     carillon.v1.Token.create_time Output only. When the token was created.
     carillon.v1.Token.creator Output only. The principal that created the token.

@@ -5576,6 +5576,8 @@ class FlowStep(_Message):
     inputs: _t.MutableMapping[_b.str, _b.str]
     expect_reboot: _b.bool
     keep_background: _b.bool
+    needs_nothing: _b.bool
+    stop_on_error: _b.bool
     def __init__(_self, *,
         name: _b.str | None = ...,
         job: _b.str | None = ...,
@@ -5605,6 +5607,8 @@ class FlowStep(_Message):
         inputs: _t.Mapping[_b.str, _b.str] | None = ...,
         expect_reboot: _b.bool | None = ...,
         keep_background: _b.bool | None = ...,
+        needs_nothing: _b.bool | None = ...,
+        stop_on_error: _b.bool | None = ...,
     ) -> None: ...
 class JobRevision(_Message):
     Cause: _Enum

@@ -332,6 +332,8 @@ FlowStepFields = _t.TypedDict("FlowStepFields", {
     "inputs": "_t.Mapping[str, str] | None",
     "expect_reboot": "bool | None",
     "keep_background": "bool | None",
+    "needs_nothing": "bool | None",
+    "stop_on_error": "bool | None",
 }, total=False)
 IntervalFields = _t.TypedDict("IntervalFields", {
     "every": "int | float | str | _datetime.timedelta | None",

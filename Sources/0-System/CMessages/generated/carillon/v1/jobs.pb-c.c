@@ -1819,7 +1819,7 @@ const ProtobufCEnumDescriptor carillon__v1__flow_step__retry_scope__descriptor =
   carillon__v1__flow_step__retry_scope__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__flow_step__field_descriptors[29] =
+static const ProtobufCFieldDescriptor carillon__v1__flow_step__field_descriptors[31] =
 {
   {
     "name",
@@ -2169,6 +2169,30 @@ static const ProtobufCFieldDescriptor carillon__v1__flow_step__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "needs_nothing",
+    30,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowStep, needs_nothing),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "stop_on_error",
+    31,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Carillon__V1__FlowStep, stop_on_error_presence_case),
+    offsetof(Carillon__V1__FlowStep, stop_on_error),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__flow_step__field_indices_by_name[] = {
   6,   /* field[6] = allow_failure */
@@ -2184,6 +2208,7 @@ static const unsigned carillon__v1__flow_step__field_indices_by_name[] = {
   19,   /* field[19] = launcher_options */
   0,   /* field[0] = name */
   2,   /* field[2] = needs */
+  29,   /* field[29] = needs_nothing */
   8,   /* field[8] = on */
   11,   /* field[11] = parallel */
   3,   /* field[3] = payload */
@@ -2194,6 +2219,7 @@ static const unsigned carillon__v1__flow_step__field_indices_by_name[] = {
   15,   /* field[15] = secrets */
   22,   /* field[22] = share_workspace */
   21,   /* field[21] = spread */
+  30,   /* field[30] = stop_on_error */
   9,   /* field[9] = timeout */
   12,   /* field[12] = undoes */
   25,   /* field[25] = undoes_all */
@@ -2204,7 +2230,7 @@ static const unsigned carillon__v1__flow_step__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__flow_step__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 29 }
+  { 0, 31 }
 };
 const ProtobufCMessageDescriptor carillon__v1__flow_step__descriptor =
 {
@@ -2214,7 +2240,7 @@ const ProtobufCMessageDescriptor carillon__v1__flow_step__descriptor =
   "Carillon__V1__FlowStep",
   "carillon.v1",
   sizeof(Carillon__V1__FlowStep),
-  29,
+  31,
   carillon__v1__flow_step__field_descriptors,
   carillon__v1__flow_step__field_indices_by_name,
   1,  carillon__v1__flow_step__number_ranges,

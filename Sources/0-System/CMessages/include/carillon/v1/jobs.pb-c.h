@@ -422,6 +422,12 @@ typedef enum {
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__FLOW_STEP__REPEAT_ON_CHANGE_PRESENCE__CASE)
 } Carillon__V1__FlowStep__RepeatOnChangePresenceCase;
 
+typedef enum {
+  CARILLON__V1__FLOW_STEP__STOP_ON_ERROR_PRESENCE__NOT_SET = 0,
+  CARILLON__V1__FLOW_STEP__STOP_ON_ERROR_PRESENCE_STOP_ON_ERROR = 31
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__FLOW_STEP__STOP_ON_ERROR_PRESENCE__CASE)
+} Carillon__V1__FlowStep__StopOnErrorPresenceCase;
+
 struct  Carillon__V1__FlowStep
 {
   ProtobufCMessage base;
@@ -456,6 +462,7 @@ struct  Carillon__V1__FlowStep
   Carillon__V1__FlowStep__InputsEntry **inputs;
   protobuf_c_boolean expect_reboot;
   protobuf_c_boolean keep_background;
+  protobuf_c_boolean needs_nothing;
   Carillon__V1__FlowStep__RetriesPresenceCase retries_presence_case;
   union {
     uint32_t retries;
@@ -472,10 +479,14 @@ struct  Carillon__V1__FlowStep
   union {
     protobuf_c_boolean repeat_on_change;
   };
+  Carillon__V1__FlowStep__StopOnErrorPresenceCase stop_on_error_presence_case;
+  union {
+    protobuf_c_boolean stop_on_error;
+  };
 };
 #define CARILLON__V1__FLOW_STEP__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__flow_step__descriptor) \
-    , {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, CARILLON__V1__FLOW_STEP__WHEN__WHEN_UNSPECIFIED, 0, {0,NULL}, {0,NULL}, NULL, 0, 0,NULL, 0, {0,NULL}, 0,NULL, {0,NULL}, 0,NULL, {0,NULL}, 0,NULL, NULL, CARILLON__V1__FLOW_STEP__RETRY_SCOPE__RETRY_SCOPE_UNSPECIFIED, 0, 0,NULL, 0, 0, CARILLON__V1__FLOW_STEP__RETRIES_PRESENCE__NOT_SET, {0}, CARILLON__V1__FLOW_STEP__SPREAD_PRESENCE__NOT_SET, {0}, CARILLON__V1__FLOW_STEP__SHARE_WORKSPACE_PRESENCE__NOT_SET, {0}, CARILLON__V1__FLOW_STEP__REPEAT_ON_CHANGE_PRESENCE__NOT_SET, {0} }
+    , {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, CARILLON__V1__FLOW_STEP__WHEN__WHEN_UNSPECIFIED, 0, {0,NULL}, {0,NULL}, NULL, 0, 0,NULL, 0, {0,NULL}, 0,NULL, {0,NULL}, 0,NULL, {0,NULL}, 0,NULL, NULL, CARILLON__V1__FLOW_STEP__RETRY_SCOPE__RETRY_SCOPE_UNSPECIFIED, 0, 0,NULL, 0, 0, 0, CARILLON__V1__FLOW_STEP__RETRIES_PRESENCE__NOT_SET, {0}, CARILLON__V1__FLOW_STEP__SPREAD_PRESENCE__NOT_SET, {0}, CARILLON__V1__FLOW_STEP__SHARE_WORKSPACE_PRESENCE__NOT_SET, {0}, CARILLON__V1__FLOW_STEP__REPEAT_ON_CHANGE_PRESENCE__NOT_SET, {0}, CARILLON__V1__FLOW_STEP__STOP_ON_ERROR_PRESENCE__NOT_SET, {0} }
 
 
 struct  Carillon__V1__JobRevision
