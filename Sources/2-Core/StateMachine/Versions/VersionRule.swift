@@ -464,6 +464,14 @@ public struct VersionRule: Sendable {
   public static let oneSetOfDefaults = VersionRule(since: .v13)
   /// A team's boundary also holds for the form of a batch that only versions without teams propose.
   public static let boundedEarlyBatches = VersionRule(since: .v13)
+  /// A run on several hosts starts no further wave after a failure, unless `stop_after` allows more.
+  public static let wavesStopByDefault = VersionRule(since: .v13)
+  /// The default deduplication key is the whole payload.
+  public static let payloadKeys = VersionRule(since: .v13)
+  /// A schedule's overlap policy also sees the job's other runs with the same values.
+  public static let overlapSeesOtherRuns = VersionRule(since: .v13)
+  /// A job runs only on the workers that enforce the resource limits that it sets.
+  public static let limitsAreRequired = VersionRule(since: .v13)
 }
 
 extension UInt32 {
