@@ -3199,7 +3199,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {11, 0, 0, 1, 0, 0},
   {12, 0, 1, 0, 0, 0},
   {12, 0, 0, 8, 0, 0},
-  {65534, 0, 0, 0, 0, 0},
+  {13, 0, 1, 0, 0, 0},
   {65534, 0, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0, 0},
@@ -6732,7 +6732,7 @@ const char *const carillon_field_names[] = {
   "operators",
   "weekly_summary",
   "summary_time",
-  NULL,
+  "no_operators",
   NULL,
   NULL,
   NULL,
@@ -7503,12 +7503,12 @@ const carillon_message_rule carillon_message_rules[] = {
   {3151, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
   {3154, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
   {3161, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {3168, 41, 12, 0, 0}, /* carillon.v1.NoticeSettings */
+  {3168, 41, 13, 0, 0}, /* carillon.v1.NoticeSettings */
   {3209, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
   {3240, 32, 65535, 0, 0}, /* carillon.v1.JobNotice */
   {3272, 14, 12, 0, 0}, /* carillon.v1.NoticeIncident */
   {3286, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {3286, 5, 12, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {3286, 5, 13, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
   {3291, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
   {3294, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
   {3296, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */

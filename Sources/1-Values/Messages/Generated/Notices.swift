@@ -8,7 +8,8 @@ public import Units
 public struct NoticeSettings: WireMessage {
   /// Output only. The version of the settings, which increases with each change.
   public var version: UInt64 = 0
-  /// The mail server, as `smtp://host:port` or `smtps://host:port`. Without it, emails wait.
+  /// The mail server, as `smtp://host:port` or `smtps://host:port`. Without it, new email recipients are
+  /// rejected, and emails to the existing ones wait.
   public var smtpUrl: String = ""
   /// The sender's email address. It is required if `smtp_url` is set.
   public var sender: String = ""
@@ -37,7 +38,7 @@ public struct NoticeSettings: WireMessage {
   /// The timeout of one delivery attempt, from 1 second to 5 minutes. The default is 30 seconds.
   public var timeout: TimeSpan?
   /// The email domain for a recipient that has no `@` and is not a channel, such as `root`. Without it,
-  /// notifications to such a recipient wait.
+  /// a new recipient of that form is rejected.
   public var mailDomain: String = ""
   /// A URL to which the leader sends a GET request in every interval in which it can commit, fire
   /// schedules and send alerts, so that an external monitor detects when the cluster stops. The host
@@ -65,8 +66,12 @@ public struct NoticeSettings: WireMessage {
   public var weeklySummary: Bool = false
   /// Output only. When the last weekly summary was due.
   public var summaryTime: Instant?
+  /// If true, an admin has declared that the cluster has no operators, because its log or its metrics are
+  /// monitored instead. `clusterctl doctor` fails until there are operators or this field is set. It cannot
+  /// be combined with `operators`, and an update that names operators clears it.
+  public var noOperators: Bool = false
 
-  public init(version: UInt64 = 0, smtpUrl: String = "", sender: String = "", smtpUser: String = "", smtpPasswordSecret: String = "", allowedHosts: [String] = [], consoleUrl: String = "", digestWindow: TimeSpan? = nil, allowPlaintext: Bool = false, trustedCertificates: String = "", proxy: String = "", timeout: TimeSpan? = nil, mailDomain: String = "", heartbeatUrl: String = "", heartbeatUrlSecret: String = "", heartbeatInterval: TimeSpan? = nil, deletedChannels: [String] = [], heartbeatSuccessTime: Instant? = nil, heartbeatError: String = "", heartbeatWithheldReason: String = "", operators: [String] = [], weeklySummary: Bool = false, summaryTime: Instant? = nil) {
+  public init(version: UInt64 = 0, smtpUrl: String = "", sender: String = "", smtpUser: String = "", smtpPasswordSecret: String = "", allowedHosts: [String] = [], consoleUrl: String = "", digestWindow: TimeSpan? = nil, allowPlaintext: Bool = false, trustedCertificates: String = "", proxy: String = "", timeout: TimeSpan? = nil, mailDomain: String = "", heartbeatUrl: String = "", heartbeatUrlSecret: String = "", heartbeatInterval: TimeSpan? = nil, deletedChannels: [String] = [], heartbeatSuccessTime: Instant? = nil, heartbeatError: String = "", heartbeatWithheldReason: String = "", operators: [String] = [], weeklySummary: Bool = false, summaryTime: Instant? = nil, noOperators: Bool = false) {
     self.version = version
     self.smtpUrl = smtpUrl
     self.sender = sender
@@ -90,6 +95,7 @@ public struct NoticeSettings: WireMessage {
     self.operators = operators
     self.weeklySummary = weeklySummary
     self.summaryTime = summaryTime
+    self.noOperators = noOperators
   }
 
   public init() {}
@@ -889,6 +895,7 @@ extension NoticeSettings: @unsafe ProtobufCBacked {
     }
     self.weeklySummary = unsafe c.pointee.weekly_summary != 0
     if unsafe c.pointee.summary_time != nil { self.summaryTime = try unsafe Reading.instant(c.pointee.summary_time, "summary_time") }
+    self.noOperators = unsafe c.pointee.no_operators != 0
   }
 
   @inline(never)
@@ -960,6 +967,7 @@ extension NoticeSettings: @unsafe ProtobufCBacked {
     if let summaryTime {
       unsafe c.pointee.summary_time = Writing.instant(summaryTime)
     }
+    unsafe c.pointee.no_operators = noOperators ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -987,6 +995,7 @@ extension NoticeSettings: @unsafe ProtobufCBacked {
     writer.field("operators", operators)
     writer.field("weeklySummary", weeklySummary)
     writer.field("summaryTime", summaryTime)
+    writer.field("noOperators", noOperators)
     writer.endObject()
   }
 }

@@ -59,10 +59,10 @@ public struct Warning: WireMessage {
     case handlerNotCalled
     /// The bundle could not be read to check the handler. The subject is the handler.
     case handlerNotChecked
-    /// A recipient is neither an email address nor a channel, and no mail domain is set. The subject is
-    /// the recipient.
+    /// A stored job's recipient is neither an email address nor a channel, and no mail domain is set. The
+    /// subject is the recipient.
     case noMailDomain
-    /// Notifications cannot be sent for another reason, such as a missing mail server.
+    /// A stored job's notifications cannot be sent for another reason, such as a removed mail server.
     case notificationsBlocked
     /// No worker matches the job's placement.
     case noWorker
@@ -1152,6 +1152,9 @@ public struct NotifyPolicy: WireMessage {
   }
 
   /// Email addresses and channels to notify when the job is unhealthy.
+  ///
+  /// A new recipient is rejected unless the cluster can reach it: an address needs a mail server, and a
+  /// channel must exist.
   public var to: [String] = []
   /// The kinds of notification to send. To receive the job's output as well as the default notifications,
   /// list only `output`. Default: all except `output`.

@@ -1959,12 +1959,13 @@ extension Comments {
     carillon.v1.NoticeSettings.heartbeat_url A URL to which the leader sends a GET request in every interval in which it can commit, fire schedules and send alerts, so that an external monitor detects when the cluster stops. The host needs no entry in `allowed_hosts`.
     carillon.v1.NoticeSettings.heartbeat_url_secret The name of a secret that holds the heartbeat URL, instead of `heartbeat_url`.
     carillon.v1.NoticeSettings.heartbeat_withheld_reason Output only. The reason why the leader sends no heartbeat, for example because schedules cannot fire. It is empty while heartbeats are sent.
-    carillon.v1.NoticeSettings.mail_domain The email domain for a recipient that has no `@` and is not a channel, such as `root`. Without it, notifications to such a recipient wait.
+    carillon.v1.NoticeSettings.mail_domain The email domain for a recipient that has no `@` and is not a channel, such as `root`. Without it, a new recipient of that form is rejected.
+    carillon.v1.NoticeSettings.no_operators If true, an admin has declared that the cluster has no operators, because its log or its metrics are monitored instead. `clusterctl doctor` fails until there are operators or this field is set. It cannot be combined with `operators`, and an update that names operators clears it.
     carillon.v1.NoticeSettings.operators At most 16 email addresses and channels that are notified of the cluster's own problems, and of the alerts of jobs that have no recipients. The default is the channels that have `all_jobs`.
     carillon.v1.NoticeSettings.proxy The URL of a proxy for webhooks.
     carillon.v1.NoticeSettings.sender The sender's email address. It is required if `smtp_url` is set.
     carillon.v1.NoticeSettings.smtp_password_secret The name of the secret that holds the password for the mail server.
-    carillon.v1.NoticeSettings.smtp_url The mail server, as `smtp://host:port` or `smtps://host:port`. Without it, emails wait.
+    carillon.v1.NoticeSettings.smtp_url The mail server, as `smtp://host:port` or `smtps://host:port`. Without it, new email recipients are rejected, and emails to the existing ones wait.
     carillon.v1.NoticeSettings.smtp_user The user name for the mail server.
     carillon.v1.NoticeSettings.summary_time Output only. When the last weekly summary was due.
     carillon.v1.NoticeSettings.timeout The timeout of one delivery attempt, from 1 second to 5 minutes. The default is 30 seconds.
@@ -1981,7 +1982,7 @@ extension Comments {
     carillon.v1.NotifyPolicy.start_within Notify when an execution has not started this long after its scheduled time. Default: 15m.	DID_NOT_START is sent.
     carillon.v1.NotifyPolicy.stopped_for Notify when the job has been paused, disabled or frozen this long without an end time. Default: 7d.	The job is then stale, and NO_SUCCESS is sent.
     carillon.v1.NotifyPolicy.success_within Notify when the last successful run is older than this. Default: never.	The job is then stale, and NO_SUCCESS is sent.
-    carillon.v1.NotifyPolicy.to Email addresses and channels to notify when the job is unhealthy.
+    carillon.v1.NotifyPolicy.to Email addresses and channels to notify when the job is unhealthy.	A new recipient is rejected unless the cluster can reach it: an address needs a mail server, and a channel must exist.
     carillon.v1.OmittedHosts Hosts that a run on all hosts leaves out for the same reason, although its selector matches them.
     carillon.v1.OmittedHosts.host_count The number of hosts.
     carillon.v1.OmittedHosts.hosts The names of the first 100 hosts, in order.

@@ -55,7 +55,6 @@ class Warning(_Message):
     Code: _Enum
     CODE_UNSPECIFIED: _b.int
     FIELD_WITHOUT_EFFECT: _b.int
-    WINDOWS_LINE_ENDINGS: _b.int
     SECRET_UNAVAILABLE: _b.int
     HANDLER_NOT_IN_BUNDLE: _b.int
     HANDLER_INVALID: _b.int
@@ -6476,6 +6475,7 @@ class NoticeSettings(_Message):
     operators: _containers.RepeatedScalarFieldContainer[_b.str]
     weekly_summary: _b.bool
     summary_time: _timestamp.Timestamp
+    no_operators: _b.bool
     def __init__(_self, *,
         version: _b.int | None = ...,
         smtp_url: _b.str | None = ...,
@@ -6500,6 +6500,7 @@ class NoticeSettings(_Message):
         operators: _t.Iterable[_b.str] | None = ...,
         weekly_summary: _b.bool | None = ...,
         summary_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        no_operators: _b.bool | None = ...,
     ) -> None: ...
 class NoticeChannel(_Message):
     Format: _Enum

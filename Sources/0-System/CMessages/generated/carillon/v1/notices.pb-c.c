@@ -181,7 +181,7 @@ void   carillon__v1__delete_silence_request__init
   static const Carillon__V1__DeleteSilenceRequest init_value = CARILLON__V1__DELETE_SILENCE_REQUEST__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor carillon__v1__notice_settings__field_descriptors[23] =
+static const ProtobufCFieldDescriptor carillon__v1__notice_settings__field_descriptors[24] =
 {
   {
     "version",
@@ -448,6 +448,18 @@ static const ProtobufCFieldDescriptor carillon__v1__notice_settings__field_descr
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "no_operators",
+    29,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NoticeSettings, no_operators),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "deleted_channels",
     40,
     PROTOBUF_C_LABEL_REPEATED,
@@ -464,7 +476,7 @@ static const unsigned carillon__v1__notice_settings__field_indices_by_name[] = {
   8,   /* field[8] = allow_plaintext */
   5,   /* field[5] = allowed_hosts */
   6,   /* field[6] = console_url */
-  22,   /* field[22] = deleted_channels */
+  23,   /* field[23] = deleted_channels */
   7,   /* field[7] = digest_window */
   17,   /* field[17] = heartbeat_error */
   15,   /* field[15] = heartbeat_interval */
@@ -473,6 +485,7 @@ static const unsigned carillon__v1__notice_settings__field_indices_by_name[] = {
   14,   /* field[14] = heartbeat_url_secret */
   18,   /* field[18] = heartbeat_withheld_reason */
   12,   /* field[12] = mail_domain */
+  22,   /* field[22] = no_operators */
   19,   /* field[19] = operators */
   10,   /* field[10] = proxy */
   2,   /* field[2] = sender */
@@ -489,8 +502,8 @@ static const ProtobufCIntRange carillon__v1__notice_settings__number_ranges[3 + 
 {
   { 3, 0 },
   { 20, 13 },
-  { 40, 22 },
-  { 0, 23 }
+  { 40, 23 },
+  { 0, 24 }
 };
 const ProtobufCMessageDescriptor carillon__v1__notice_settings__descriptor =
 {
@@ -500,7 +513,7 @@ const ProtobufCMessageDescriptor carillon__v1__notice_settings__descriptor =
   "Carillon__V1__NoticeSettings",
   "carillon.v1",
   sizeof(Carillon__V1__NoticeSettings),
-  23,
+  24,
   carillon__v1__notice_settings__field_descriptors,
   carillon__v1__notice_settings__field_indices_by_name,
   3,  carillon__v1__notice_settings__number_ranges,

@@ -103,10 +103,11 @@ struct  Carillon__V1__NoticeSettings
   ProtobufCBinaryData *operators;
   protobuf_c_boolean weekly_summary;
   Google__Protobuf__Timestamp *summary_time;
+  protobuf_c_boolean no_operators;
 };
 #define CARILLON__V1__NOTICE_SETTINGS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__notice_settings__descriptor) \
-    , 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, NULL, 0, {0,NULL}, {0,NULL}, NULL, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0,NULL, NULL, {0,NULL}, {0,NULL}, 0,NULL, 0, NULL }
+    , 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, NULL, 0, {0,NULL}, {0,NULL}, NULL, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0,NULL, NULL, {0,NULL}, {0,NULL}, 0,NULL, 0, NULL, 0 }
 
 
 struct  Carillon__V1__NoticeChannel__HeadersEntry
