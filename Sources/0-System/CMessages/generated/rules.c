@@ -2752,6 +2752,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {12, 0, 1, 2, 10, 12},
   {12, 0, 1, 2, 11, 0},
   {65534, 0, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0, 0},
+  {13, 0, 1, 8, 0, 0},
+  {65534, 0, 0, 0, 0, 0},
   {9, 0, 2, 0, 0, 0},
   {9, 0, 2, 0, 0, 0},
   {9, 0, 0, 1, 0, 0},
@@ -6285,6 +6293,14 @@ const char *const carillon_field_names[] = {
   "exact_integers",
   "await_work",
   NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  "defaults_version",
+  NULL,
   "name",
   "job",
   "needs",
@@ -7437,122 +7453,122 @@ const carillon_message_rule carillon_message_rules[] = {
   {2636, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
   {2642, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
   {2644, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {2646, 103, 65535, 0, 0}, /* carillon.v1.Job */
-  {2749, 32, 13, 0, 0}, /* carillon.v1.FlowStep */
-  {2781, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
-  {2797, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
-  {2801, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
-  {2804, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
-  {2807, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
-  {2812, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {2815, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {2818, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {2821, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2823, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2830, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2835, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2844, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2849, 31, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2880, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2885, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2888, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2891, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2899, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2904, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
-  {2909, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2914, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2917, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2922, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2934, 17, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2951, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2953, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2959, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2964, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2967, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2971, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2985, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2990, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2993, 10, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {3003, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {3007, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {3009, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {3012, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {3018, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {3024, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {3026, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {3028, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {3031, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {3036, 23, 11, 0, 0}, /* carillon.v1.Module */
-  {3059, 8, 1, 0, 0}, /* carillon.v1.Module.Handler */
-  {3067, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {3074, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {3078, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
-  {3091, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {3096, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {3104, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {3106, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {3111, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {3120, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {3122, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {3127, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {3131, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {3134, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {3139, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {3144, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {3148, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {3151, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {3154, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {3161, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {3168, 41, 13, 0, 0}, /* carillon.v1.NoticeSettings */
-  {3209, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {3240, 32, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {3272, 14, 12, 0, 0}, /* carillon.v1.NoticeIncident */
-  {3286, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {3286, 5, 13, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {3291, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {3294, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {3296, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {3299, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {3302, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {3307, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {3311, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {3317, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {3320, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {3323, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {3325, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {3327, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {3329, 14, 65535, 0, 0}, /* carillon.v1.Incident */
-  {3343, 20, 11, 0, 0}, /* carillon.v1.Silence */
-  {3363, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
-  {3368, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
-  {3371, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
-  {3375, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
-  {3378, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
-  {3383, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
-  {3386, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
-  {3388, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {3409, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {3412, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {3414, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {3419, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {3422, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {3427, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {3431, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {3433, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {3435, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {3439, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {3443, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {3448, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {3451, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {3455, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {3460, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {3462, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {3466, 47, 65535, 0, 0}, /* carillon.v1.Settings */
-  {3513, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
-  {3519, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {3519, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {3524, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {3527, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {2646, 111, 65535, 0, 0}, /* carillon.v1.Job */
+  {2757, 32, 13, 0, 0}, /* carillon.v1.FlowStep */
+  {2789, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
+  {2805, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
+  {2809, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
+  {2812, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
+  {2815, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
+  {2820, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {2823, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {2826, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {2829, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {2831, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2838, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2843, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2852, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2857, 31, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2888, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2893, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2896, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2899, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2907, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2912, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
+  {2917, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2922, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2925, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2930, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2942, 17, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2959, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2961, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2967, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2972, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2975, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2979, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2993, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2998, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {3001, 10, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {3011, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {3015, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {3017, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {3020, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {3026, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {3032, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {3034, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {3036, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {3039, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {3044, 23, 11, 0, 0}, /* carillon.v1.Module */
+  {3067, 8, 1, 0, 0}, /* carillon.v1.Module.Handler */
+  {3075, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {3082, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {3086, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
+  {3099, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {3104, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {3112, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {3114, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {3119, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {3128, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {3130, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {3135, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {3139, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {3142, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {3147, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {3152, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {3156, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {3159, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {3162, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {3169, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
+  {3176, 41, 13, 0, 0}, /* carillon.v1.NoticeSettings */
+  {3217, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {3248, 32, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {3280, 14, 12, 0, 0}, /* carillon.v1.NoticeIncident */
+  {3294, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {3294, 5, 13, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {3299, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {3302, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {3304, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {3307, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {3310, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {3315, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {3319, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {3325, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {3328, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {3331, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {3333, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {3335, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {3337, 14, 65535, 0, 0}, /* carillon.v1.Incident */
+  {3351, 20, 11, 0, 0}, /* carillon.v1.Silence */
+  {3371, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
+  {3376, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
+  {3379, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
+  {3383, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
+  {3386, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
+  {3391, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
+  {3394, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
+  {3396, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {3417, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {3420, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {3422, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {3427, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {3430, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {3435, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {3439, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {3441, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {3443, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {3447, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {3451, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {3456, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {3459, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {3463, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {3468, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {3470, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {3474, 47, 65535, 0, 0}, /* carillon.v1.Settings */
+  {3521, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
+  {3527, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {3527, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {3532, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {3535, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -7692,6 +7708,17 @@ const uint16_t carillon_value_rules[] = {
   12,
   12,
   12,
+  13,
+  65534,
+  65534,
+  65534,
+  65534,
+  65534,
+  65534,
+  65534,
+  65534,
+  65534,
+  65534,
   13,
   0,
   1,
@@ -8202,6 +8229,17 @@ const char *const carillon_value_names[] = {
   "OTHER_SUCCESS",
   "OUTCOME_UNKNOWN",
   "CHANGED_BY_UPGRADE",
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  "STEPS_START_AT_ONCE",
   "BACKOFF_UNSPECIFIED",
   "FIXED",
   "EXPONENTIAL",
@@ -8575,64 +8613,64 @@ const char *const carillon_value_names[] = {
 
 const carillon_enum_rule carillon_enum_rules[] = {
   {0, 17}, /* carillon.v1.Access.Role */
-  {17, 120}, /* carillon.v1.Warning.Code */
-  {137, 3}, /* carillon.v1.RetryPolicy.Backoff */
-  {140, 3}, /* carillon.v1.RetryPolicy.OnLost */
-  {143, 7}, /* carillon.v1.Deduplication.Conflict */
-  {150, 4}, /* carillon.v1.Target.Mode */
-  {154, 3}, /* carillon.v1.Isolation.Mode */
-  {157, 11}, /* carillon.v1.NotifyPolicy.Kind */
-  {168, 6}, /* carillon.v1.JobHealth.State */
-  {174, 28}, /* carillon.v1.JobHealth.Reason */
-  {202, 3}, /* carillon.v1.LogPolicy.Overflow */
-  {205, 8}, /* carillon.v1.Operation.Kind */
-  {213, 6}, /* carillon.v1.Operation.State */
-  {219, 7}, /* carillon.v1.Schedule.Overlap */
-  {226, 4}, /* carillon.v1.Schedule.CatchUp */
-  {230, 8}, /* carillon.v1.Interval.Unit */
-  {238, 4}, /* carillon.v1.ForecastResponse.Outlook */
-  {242, 12}, /* carillon.v1.Skip.Reason */
-  {254, 10}, /* carillon.v1.Execution.State */
-  {264, 4}, /* carillon.v1.Execution.ChildPolicy */
-  {268, 11}, /* carillon.v1.Execution.Origin */
-  {279, 4}, /* carillon.v1.OmittedHosts.Reason */
-  {283, 27}, /* carillon.v1.Waiting.Reason */
-  {310, 5}, /* carillon.v1.Waiting.Subject */
-  {315, 9}, /* carillon.v1.Attempt.Outcome */
-  {324, 5}, /* carillon.v1.ApprovalState.Decision */
-  {329, 7}, /* carillon.v1.EnqueueResponse.Disposition */
-  {336, 20}, /* carillon.v1.RequeuePlan.Reason */
-  {356, 4}, /* carillon.v1.LogLine.Stream */
-  {360, 4}, /* carillon.v1.SearchLogsResponse.Limit */
-  {364, 5}, /* carillon.v1.RunPlan.Value.Source */
-  {369, 6}, /* carillon.v1.ExecutionChanges.Change.Kind */
-  {375, 5}, /* carillon.v1.Hold.Scope */
-  {380, 2}, /* carillon.v1.LogChunk.Compression */
-  {382, 3}, /* carillon.v1.CrashReport.Evidence */
-  {385, 4}, /* carillon.v1.Worker.State */
-  {389, 5}, /* carillon.v1.FreezeRequest.Scope */
-  {394, 8}, /* carillon.v1.ClusterMember.Role */
-  {402, 4}, /* carillon.v1.ClusterMember.DiskLevel */
-  {406, 4}, /* carillon.v1.ClusterMember.Transport */
-  {410, 6}, /* carillon.v1.ClusterMember.Impairment */
-  {416, 6}, /* carillon.v1.CertificateTerm.Use */
-  {422, 11}, /* carillon.v1.Alert.Kind */
-  {433, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
-  {437, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
-  {441, 4}, /* carillon.v1.Consumer.Mode */
-  {445, 3}, /* carillon.v1.Host.State */
-  {448, 6}, /* carillon.v1.Host.AwayReason */
-  {454, 3}, /* carillon.v1.Job.CleanupScope */
-  {457, 4}, /* carillon.v1.FlowStep.When */
-  {461, 3}, /* carillon.v1.FlowStep.RetryScope */
-  {464, 9}, /* carillon.v1.JobRevision.Cause */
-  {473, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
-  {477, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
-  {482, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
-  {486, 3}, /* carillon.v1.Module.State */
-  {489, 7}, /* carillon.v1.Module.Route.SignatureScheme */
-  {496, 3}, /* carillon.v1.NoticeChannel.Format */
-  {499, 7}, /* carillon.v1.JobNotice.State */
+  {17, 131}, /* carillon.v1.Warning.Code */
+  {148, 3}, /* carillon.v1.RetryPolicy.Backoff */
+  {151, 3}, /* carillon.v1.RetryPolicy.OnLost */
+  {154, 7}, /* carillon.v1.Deduplication.Conflict */
+  {161, 4}, /* carillon.v1.Target.Mode */
+  {165, 3}, /* carillon.v1.Isolation.Mode */
+  {168, 11}, /* carillon.v1.NotifyPolicy.Kind */
+  {179, 6}, /* carillon.v1.JobHealth.State */
+  {185, 28}, /* carillon.v1.JobHealth.Reason */
+  {213, 3}, /* carillon.v1.LogPolicy.Overflow */
+  {216, 8}, /* carillon.v1.Operation.Kind */
+  {224, 6}, /* carillon.v1.Operation.State */
+  {230, 7}, /* carillon.v1.Schedule.Overlap */
+  {237, 4}, /* carillon.v1.Schedule.CatchUp */
+  {241, 8}, /* carillon.v1.Interval.Unit */
+  {249, 4}, /* carillon.v1.ForecastResponse.Outlook */
+  {253, 12}, /* carillon.v1.Skip.Reason */
+  {265, 10}, /* carillon.v1.Execution.State */
+  {275, 4}, /* carillon.v1.Execution.ChildPolicy */
+  {279, 11}, /* carillon.v1.Execution.Origin */
+  {290, 4}, /* carillon.v1.OmittedHosts.Reason */
+  {294, 27}, /* carillon.v1.Waiting.Reason */
+  {321, 5}, /* carillon.v1.Waiting.Subject */
+  {326, 9}, /* carillon.v1.Attempt.Outcome */
+  {335, 5}, /* carillon.v1.ApprovalState.Decision */
+  {340, 7}, /* carillon.v1.EnqueueResponse.Disposition */
+  {347, 20}, /* carillon.v1.RequeuePlan.Reason */
+  {367, 4}, /* carillon.v1.LogLine.Stream */
+  {371, 4}, /* carillon.v1.SearchLogsResponse.Limit */
+  {375, 5}, /* carillon.v1.RunPlan.Value.Source */
+  {380, 6}, /* carillon.v1.ExecutionChanges.Change.Kind */
+  {386, 5}, /* carillon.v1.Hold.Scope */
+  {391, 2}, /* carillon.v1.LogChunk.Compression */
+  {393, 3}, /* carillon.v1.CrashReport.Evidence */
+  {396, 4}, /* carillon.v1.Worker.State */
+  {400, 5}, /* carillon.v1.FreezeRequest.Scope */
+  {405, 8}, /* carillon.v1.ClusterMember.Role */
+  {413, 4}, /* carillon.v1.ClusterMember.DiskLevel */
+  {417, 4}, /* carillon.v1.ClusterMember.Transport */
+  {421, 6}, /* carillon.v1.ClusterMember.Impairment */
+  {427, 6}, /* carillon.v1.CertificateTerm.Use */
+  {433, 11}, /* carillon.v1.Alert.Kind */
+  {444, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
+  {448, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
+  {452, 4}, /* carillon.v1.Consumer.Mode */
+  {456, 3}, /* carillon.v1.Host.State */
+  {459, 6}, /* carillon.v1.Host.AwayReason */
+  {465, 3}, /* carillon.v1.Job.CleanupScope */
+  {468, 4}, /* carillon.v1.FlowStep.When */
+  {472, 3}, /* carillon.v1.FlowStep.RetryScope */
+  {475, 9}, /* carillon.v1.JobRevision.Cause */
+  {484, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
+  {488, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
+  {493, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
+  {497, 3}, /* carillon.v1.Module.State */
+  {500, 7}, /* carillon.v1.Module.Route.SignatureScheme */
+  {507, 3}, /* carillon.v1.NoticeChannel.Format */
+  {510, 7}, /* carillon.v1.JobNotice.State */
 };
 
 const char *const carillon_field_replacements[] = {
@@ -8642,6 +8680,6 @@ const char *const carillon_field_replacements[] = {
   [2732] = "Set `undoes: none` on a step that only reports a failure.",
   [2735] = "Set `onLost: fail` if an interrupted attempt must not be repeated.",
   [2747] = "A function receives integers beyond 2^53 as `bigint`; convert them with `Number()` if needed.",
-  [2774] = "To retry each command of a sub-flow, put `retries` on the sub-flow's own steps.",
-  [3530] = NULL,
+  [2782] = "To retry each command of a sub-flow, put `retries` on the sub-flow's own steps.",
+  [3538] = NULL,
 };

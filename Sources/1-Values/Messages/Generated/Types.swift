@@ -176,6 +176,8 @@ public struct Warning: WireMessage {
     /// An upgrade of the cluster has changed what the job does. The job has this warning until its next
     /// edit.
     case changedByUpgrade
+    /// Several steps start at once, although they do not say so. The subjects are the first of them.
+    case stepsStartAtOnce
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -246,6 +248,7 @@ public struct Warning: WireMessage {
       case 117: self = .otherSuccess
       case 118: self = .outcomeUnknown
       case 119: self = .changedByUpgrade
+      case 130: self = .stepsStartAtOnce
       default: self = .unrecognized(rawValue)
       }
     }
@@ -317,6 +320,7 @@ public struct Warning: WireMessage {
       case .otherSuccess: 117
       case .outcomeUnknown: 118
       case .changedByUpgrade: 119
+      case .stepsStartAtOnce: 130
       case .unrecognized(let value): value
       }
     }
@@ -388,11 +392,12 @@ public struct Warning: WireMessage {
       case .otherSuccess: "OTHER_SUCCESS"
       case .outcomeUnknown: "OUTCOME_UNKNOWN"
       case .changedByUpgrade: "CHANGED_BY_UPGRADE"
+      case .stepsStartAtOnce: "STEPS_START_AT_ONCE"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .schedulesNotRestored, .clockJumped, .clusterTimeAhead, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs, .undoneBySync, .riskyDefault, .editionRemoved, .hostsOmitted, .hostsDiffer, .rebootNotExpected, .teamSyncFailed, .stopUndone, .memberMoved, .workOrphaned, .runInProgress, .runOverlaps, .failureOpen, .laterSuccess, .scheduleValuesDiffer, .otherSuccess, .outcomeUnknown, .changedByUpgrade]
+    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .schedulesNotRestored, .clockJumped, .clusterTimeAhead, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs, .undoneBySync, .riskyDefault, .editionRemoved, .hostsOmitted, .hostsDiffer, .rebootNotExpected, .teamSyncFailed, .stopUndone, .memberMoved, .workOrphaned, .runInProgress, .runOverlaps, .failureOpen, .laterSuccess, .scheduleValuesDiffer, .otherSuccess, .outcomeUnknown, .changedByUpgrade, .stepsStartAtOnce]
   }
 
   /// The kind of warning.

@@ -1276,6 +1276,7 @@ extension Comments {
     carillon.v1.Job.create_time Output only. When the job was created.
     carillon.v1.Job.creator Output only. The principal that created the job.
     carillon.v1.Job.deduplication What happens to a new execution when another one already holds its deduplication key.	If `key_pointer` is not set, all of the job's executions that are requested without a `dedup_key` count as duplicates of each other.
+    carillon.v1.Job.defaults_version Output only. The machine version whose defaults the definition has, or 0 for those before version 13.
     carillon.v1.Job.description A description of what the job does.
     carillon.v1.Job.directory The absolute path of the working directory. Default: the user's home for a command, and a new directory for a handler.
     carillon.v1.Job.disabled Output only. Who disabled the job, when and why. It is absent if the job is disabled by its own definition.

@@ -114,6 +114,7 @@ class Warning(_Message):
     OTHER_SUCCESS: _b.int
     OUTCOME_UNKNOWN: _b.int
     CHANGED_BY_UPGRADE: _b.int
+    STEPS_START_AT_ONCE: _b.int
     code: _b.int
     subjects: _containers.RepeatedScalarFieldContainer[_b.str]
     message: _b.str
@@ -5455,6 +5456,7 @@ class Job(_Message):
     health: _api.JobHealth
     warning_details: _containers.RepeatedCompositeFieldContainer[_api.Warning]
     used_by: _containers.RepeatedScalarFieldContainer[_b.str]
+    defaults_version: _b.int
     def __init__(_self, *,
         name: _b.str | None = ...,
         id: _b.str | None = ...,
@@ -5540,6 +5542,7 @@ class Job(_Message):
         health: _api.JobHealth | _b.dict[_b.str, _t.Any] | None = ...,
         warning_details: _t.Iterable[_api.Warning | _b.dict[_b.str, _t.Any]] | None = ...,
         used_by: _t.Iterable[_b.str] | None = ...,
+        defaults_version: _b.int | None = ...,
     ) -> None: ...
 class FlowStep(_Message):
     When: _Enum

@@ -406,7 +406,7 @@ const ProtobufCEnumDescriptor carillon__v1__job__cleanup_scope__descriptor =
   carillon__v1__job__cleanup_scope__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[90] =
+static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[91] =
 {
   {
     "name",
@@ -1488,6 +1488,18 @@ static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[90] =
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "defaults_version",
+    110,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, defaults_version),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job__field_indices_by_name[] = {
   25,   /* field[25] = approval */
@@ -1504,6 +1516,7 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   15,   /* field[15] = create_time */
   18,   /* field[18] = creator */
   20,   /* field[20] = deduplication */
+  90,   /* field[90] = defaults_version */
   6,   /* field[6] = description */
   38,   /* field[38] = directory */
   47,   /* field[47] = disabled */
@@ -1581,13 +1594,14 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   57,   /* field[57] = writable_paths */
   14,   /* field[14] = zone */
 };
-static const ProtobufCIntRange carillon__v1__job__number_ranges[4 + 1] =
+static const ProtobufCIntRange carillon__v1__job__number_ranges[5 + 1] =
 {
   { 1, 0 },
   { 72, 67 },
   { 80, 71 },
   { 99, 86 },
-  { 0, 90 }
+  { 110, 90 },
+  { 0, 91 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
 {
@@ -1597,10 +1611,10 @@ const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
   "Carillon__V1__Job",
   "carillon.v1",
   sizeof(Carillon__V1__Job),
-  90,
+  91,
   carillon__v1__job__field_descriptors,
   carillon__v1__job__field_indices_by_name,
-  4,  carillon__v1__job__number_ranges,
+  5,  carillon__v1__job__number_ranges,
   (ProtobufCMessageInit) carillon__v1__job__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -283,7 +283,7 @@ const ProtobufCMessageDescriptor carillon__v1__count__descriptor =
   (ProtobufCMessageInit) carillon__v1__count__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[65] =
+static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[66] =
 {
   { "CODE_UNSPECIFIED", "CARILLON__V1__WARNING__CODE__CODE_UNSPECIFIED", 0 },
   { "FIELD_WITHOUT_EFFECT", "CARILLON__V1__WARNING__CODE__FIELD_WITHOUT_EFFECT", 1 },
@@ -350,11 +350,12 @@ static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_numb
   { "OTHER_SUCCESS", "CARILLON__V1__WARNING__CODE__OTHER_SUCCESS", 117 },
   { "OUTCOME_UNKNOWN", "CARILLON__V1__WARNING__CODE__OUTCOME_UNKNOWN", 118 },
   { "CHANGED_BY_UPGRADE", "CARILLON__V1__WARNING__CODE__CHANGED_BY_UPGRADE", 119 },
+  { "STEPS_START_AT_ONCE", "CARILLON__V1__WARNING__CODE__STEPS_START_AT_ONCE", 130 },
 };
 static const ProtobufCIntRange carillon__v1__warning__code__value_ranges[] = {
-{0, 0},{37, 20},{90, 46},{100, 48},{110, 55},{0, 65}
+{0, 0},{37, 20},{90, 46},{100, 48},{110, 55},{130, 65},{0, 66}
 };
-static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[65] =
+static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[66] =
 {
   { "ADMIN_TOKEN_EXPIRING", 34 },
   { "CERTIFICATE_FILES", 30 },
@@ -408,6 +409,7 @@ static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by
   { "SECRET_UNAVAILABLE", 4 },
   { "SLOW_SYNCS", 45 },
   { "STATE_DISPUTED", 28 },
+  { "STEPS_START_AT_ONCE", 65 },
   { "STEP_JOB_MISSING", 41 },
   { "STOP_UNDONE", 54 },
   { "TEAM_SYNC_FAILED", 53 },
@@ -429,11 +431,11 @@ const ProtobufCEnumDescriptor carillon__v1__warning__code__descriptor =
   "Code",
   "Carillon__V1__Warning__Code",
   "carillon.v1",
-  65,
+  66,
   carillon__v1__warning__code__enum_values_by_number,
-  65,
+  66,
   carillon__v1__warning__code__enum_values_by_name,
-  5,
+  6,
   carillon__v1__warning__code__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
