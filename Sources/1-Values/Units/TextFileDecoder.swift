@@ -34,6 +34,20 @@ public enum TextFileDecoder {
     }
   }
 
+  /// Returns the password that a file of one line contains, without the byte order mark and the final
+  /// line ends. Any other value, such as a PEM file or a binary key, is returned unchanged.
+  public static func password(_ bytes: Bytes) -> Bytes {
+    guard let text = try? utf8(bytes) else { return bytes }
+    let line = text.prefix(text.count - text.reversed().prefix { $0 == 10 || $0 == 13 }.count)
+    // Most random keys are valid UTF-16, but they have no line end, and grow when they are converted.
+    if case .utf16(let mark, _) = encoding(of: bytes),
+      mark == 0 || line.count == text.count && text.count >= bytes.count
+    {
+      return bytes
+    }
+    return line.allSatisfy { $0 >= 0x20 || $0 == 9 } ? Bytes(line) : bytes
+  }
+
   enum Encoding: Hashable {
     /// `mark` is the length of the byte order mark.
     case utf8(mark: Int)

@@ -464,6 +464,9 @@ public struct VersionRule: Sendable {
   public static let oneSetOfDefaults = VersionRule(since: .v13)
   /// A team's boundary also holds for the form of a batch that only versions without teams propose.
   public static let boundedEarlyBatches = VersionRule(since: .v13)
+  /// The leader rejects new recipients whom it cannot reach, and an admin can declare that there are no
+  /// operators.
+  public static let reachableRecipients = VersionRule(since: .v13)
   /// A run on several hosts starts no further wave after a failure, unless `stop_after` allows more.
   public static let wavesStopByDefault = VersionRule(since: .v13)
   /// The default deduplication key is the whole payload.

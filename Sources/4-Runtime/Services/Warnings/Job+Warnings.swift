@@ -38,15 +38,6 @@ extension Job {
         """
       warnings.append(Warning(.fieldWithoutEffect, about: "steps", message: text))
     }
-    let commands =
-      [("the command", command)] + steps.map { ("the command of step '\($0.name)'", $0.command) }
-    for (subject, command) in commands where command.contains("\r\n") && launcher != "http" {
-      let text = """
-        \(subject) has Windows (CRLF) line endings, which a shell does not understand: convert \
-        them to LF
-        """
-      warnings.append(Warning(.windowsLineEndings, message: text))
-    }
     return warnings
   }
 
