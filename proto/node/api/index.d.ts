@@ -104,11 +104,12 @@ export interface ConcurrencyInput {
   /** A JSON pointer to the concurrency key in the payload, such as /host. A key that is given when the job is run takes precedence. */ keyPointer?: string; }
 export interface RateLimit { permits: number; period?: number; burst: number; keyPointer: string; }
 export interface RateLimitInput { permits?: number; period?: Duration; burst?: number; keyPointer?: string; }
-export interface Deduplication { conflict: Deduplication_Conflict; keyPointer: string; window?: number; }
+export interface Deduplication { conflict: Deduplication_Conflict; keyPointer: string; window?: number; key: string; }
 export interface DeduplicationInput {
   /** What happens to a new execution when an earlier execution still holds the same deduplication key. Default: `keep`. */ conflict?: Choice<Deduplication_Conflict>;
-  /** A JSON pointer to the deduplication key in the payload, such as /host. Default: one key for the whole job.  A `dedup_key` in the request takes precedence. */ keyPointer?: string;
-  /** The time window, at most 31 days, for handling duplicates with `throttle` or `debounce`. Both require a window. */ window?: Duration; }
+  /** A JSON pointer to the deduplication key in the payload, such as /host. Default: the whole payload.  A `dedup_key` in the request takes precedence. */ keyPointer?: string;
+  /** The time window, at most 31 days, for handling duplicates with `throttle` or `debounce`. Both require a window. */ window?: Duration;
+  /** A constant deduplication key, such as all. It makes executions duplicates of each other, whatever their payloads are.  It cannot be combined with `key_pointer`. A `dedup_key` in the request takes precedence. */ key?: string; }
 export interface Placement { required: string; preferred: string; }
 export interface PlacementInput { required?: string; preferred?: string; }
 export interface Target { mode: Target_Mode; count: number; wave: number; wavePause?: number; stopAfter: number; waitForHost?: number; seenWithin?: number; wavePercent: number; canary: number; }
@@ -125,7 +126,7 @@ export interface ResourceLimitsInput {
   /** The maximum size of an attempt's scratch directory. */ scratchBytes?: Size;
   /** The maximum CPU use of an attempt, where 1000 is one core and 500 is half a core. */ cpuPermille?: number;
   /** Give a sandboxed job access to the host's network. A job without a sandbox always has access. */ network?: boolean;
-  /** Run only on hosts that can enforce all of the job's resource limits. */ strict?: boolean;
+  /** Run only on hosts whose control groups enforce the limits on memory, processes and CPU use. Other hosts enforce them by sampling, so an attempt can briefly exceed them. */ strict?: boolean;
   /** The maximum CPU time of each process of an attempt, such as 90s. */ cpuMilliseconds?: Duration; }
 export interface Approval { by: Access_Role; notSelf: boolean; expiresAfter?: number; approvers: string[]; notEditor: boolean; }
 export interface ApprovalInput { by?: Choice<Access_Role>; notSelf?: boolean; expiresAfter?: Duration; approvers?: ReadonlyArray<string>; notEditor?: boolean; }
@@ -309,7 +310,7 @@ export interface ScheduleInput {
   /** The time of a single run. */ atTime?: Date | string;
   /** The IANA time zone, such as `Europe/Berlin`. The default is UTC. */ zone?: string;
   /**  */ enabled?: boolean;
-  /** What happens at a scheduled time while an earlier execution is still live. The default is SKIP. */ overlap?: Choice<Schedule_Overlap>;
+  /** What happens at a scheduled time while an earlier run of the schedule, or another run of the job with the same payload, is in progress. The default is SKIP. */ overlap?: Choice<Schedule_Overlap>;
   /** Which missed runs are started late. The default is LATEST. */ catchUp?: Choice<Schedule_CatchUp>;
   /** The input of each execution. */ payload?: unknown;
   /** The media type of `payload`. The default is `application/json`. */ contentType?: string;
@@ -953,7 +954,7 @@ export interface JobInput {
   /** The IANA time zone of the schedule, such as Europe/Berlin. Default: UTC. */ zone?: string;
   /** Labels for finding the job in lists. */ labels?: Record<string, string>;
   /** The maximum rate at which attempts start, such as 10/s or 100/5m. Starts are evenly spaced. */ rate?: RateLimitInput | `${number}/${string}`;
-  /** What happens to a new execution when another one already holds its deduplication key.  If `key_pointer` is not set, all of the job's executions that are requested without a `dedup_key` count as duplicates of each other. */ deduplication?: DeduplicationInput | Choice<Deduplication_Conflict>;
+  /** What happens to a new execution when another one already holds its deduplication key.  Without `key_pointer`, `key` or a request's `dedup_key`, executions with equal payloads are duplicates. */ deduplication?: DeduplicationInput | Choice<Deduplication_Conflict>;
   /** The workers that may run the job. */ placement?: PlacementInput;
   /** How many of the matching hosts run the job: `all`, a number, or `one` (an ordinary run on a single host). Default: one. */ target?: TargetInput | number | "all" | "one";
   /** Resource limits for each attempt. */ resources?: ResourceLimitsInput;

@@ -39,7 +39,7 @@ const schema = {
     Timeouts: [["attempt",1,"Duration","optional"],["total",2,"Duration","optional"],["progress",3,"Duration","optional"],["startWithin",4,"Duration","optional"],["finishWithin",5,"Duration","optional"],["killGrace",6,"Duration","optional"],["withoutContact",7,"Duration","optional"],["maxOverrun",8,"Duration","optional"]],
     Concurrency: [["limit",1,"uint32",""],["limitPerKey",2,"uint32",""],["keyPointer",3,"string",""]],
     RateLimit: [["permits",1,"uint32",""],["period",2,"Duration","optional"],["burst",3,"uint32",""],["keyPointer",4,"string",""]],
-    Deduplication: [["conflict",1,"Deduplication_Conflict",""],["keyPointer",2,"string",""],["window",3,"Duration","optional"]],
+    Deduplication: [["conflict",1,"Deduplication_Conflict",""],["keyPointer",2,"string",""],["window",3,"Duration","optional"],["key",4,"string",""]],
     Placement: [["required",1,"string",""],["preferred",2,"string",""]],
     Target: [["mode",1,"Target_Mode",""],["count",2,"uint32",""],["wave",3,"uint32",""],["wavePause",4,"Duration","optional"],["stopAfter",5,"uint32",""],["waitForHost",6,"Duration","optional"],["seenWithin",7,"Duration","optional"],["wavePercent",8,"uint32",""],["canary",9,"uint32",""]],
     PoolClaim: [["pool",1,"string",""],["units",2,"uint32",""]],

@@ -1099,7 +1099,11 @@ public struct EnqueueRequest: WireMessage {
   /// `timeouts.finish_within`.
   public var finishByTime: Instant?
   /// Overrides the job's deduplication rule. Fields that are not set keep the job's values.
-  public var deduplication: Deduplication?
+  public var deduplication: Deduplication? {
+    get { deduplicationBox?.value }
+    set { deduplicationBox = newValue.map { Box($0) } }
+  }
+  private var deduplicationBox: Box<Deduplication>?
   /// Overrides the job's retry policy. Fields that are not set keep the job's values.
   public var retry: RetryPolicy? {
     get { retryBox?.value }
@@ -1158,7 +1162,6 @@ public struct EnqueueRequest: WireMessage {
     self.labels = labels
     self.startByTime = startByTime
     self.finishByTime = finishByTime
-    self.deduplication = deduplication
     self.placement = placement
     self.pools = pools
     self.parent = parent
@@ -1169,6 +1172,7 @@ public struct EnqueueRequest: WireMessage {
     self.fairnessWeight = fairnessWeight
     self.validateOnly = validateOnly
     self.manual = manual
+    self.deduplicationBox = deduplication.map { Box($0) }
     self.retryBox = retry.map { Box($0) }
     self.timeoutsBox = timeouts.map { Box($0) }
     self.targetBox = target.map { Box($0) }

@@ -108,9 +108,12 @@ public struct Job: WireMessage {
   private var rateBox: Box<RateLimit>?
   /// What happens to a new execution when another one already holds its deduplication key.
   ///
-  /// If `key_pointer` is not set, all of the job's executions that are requested without a `dedup_key`
-  /// count as duplicates of each other.
-  public var deduplication: Deduplication?
+  /// Without `key_pointer`, `key` or a request's `dedup_key`, executions with equal payloads are duplicates.
+  public var deduplication: Deduplication? {
+    get { deduplicationBox?.value }
+    set { deduplicationBox = newValue.map { Box($0) } }
+  }
+  private var deduplicationBox: Box<Deduplication>?
   /// The workers that may run the job.
   public var placement: Placement?
   /// How many of the matching hosts run the job: `all`, a number, or `one` (an ordinary run on a single
@@ -343,7 +346,6 @@ public struct Job: WireMessage {
     self.updateTime = updateTime
     self.labels = labels
     self.creator = creator
-    self.deduplication = deduplication
     self.placement = placement
     self.payloadSchema = payloadSchema
     self.secrets = secrets
@@ -408,6 +410,7 @@ public struct Job: WireMessage {
     self.usedBy = usedBy
     self.defaultsVersion = defaultsVersion
     self.rateBox = rate.map { Box($0) }
+    self.deduplicationBox = deduplication.map { Box($0) }
     self.targetBox = target.map { Box($0) }
     self.resourcesBox = resources.map { Box($0) }
     self.approvalBox = approval.map { Box($0) }

@@ -6,7 +6,8 @@ public import Units
 
 /// A rule that creates executions of a job at certain times.
 public struct Schedule: WireMessage {
-  /// What happens at a scheduled time while an execution of the schedule is still live.
+  /// What happens at a scheduled time while an execution of the schedule is still live, or while another
+  /// run of the job with the same payload is in progress. No policy cancels such another run.
   public enum Overlap: WireEnum {
     case unspecified
     /// Start the new run alongside the others.
@@ -17,9 +18,9 @@ public struct Schedule: WireMessage {
     case bufferOne
     /// Start all runs one after the other. Runs beyond `buffer_limit` are skipped.
     case bufferAll
-    /// Cancel the live executions, and start the new run when they have ended.
+    /// Cancel the schedule's live executions, and start the new run when all others have ended.
     case cancelOther
-    /// Cancel the live executions, and start the new run without waiting for them.
+    /// Cancel the schedule's live executions, and start the new run without waiting for them.
     case terminateOther
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
@@ -134,7 +135,8 @@ public struct Schedule: WireMessage {
   /// The IANA time zone, such as `Europe/Berlin`. The default is UTC.
   public var zone: String = ""
   public var enabled: Bool?
-  /// What happens at a scheduled time while an earlier execution is still live. The default is SKIP.
+  /// What happens at a scheduled time while an earlier run of the schedule, or another run of the job with
+  /// the same payload, is in progress. The default is SKIP.
   public var overlap: Schedule.Overlap = .unspecified
   /// Which missed runs are started late. The default is LATEST.
   public var catchUp: Schedule.CatchUp = .unspecified
@@ -782,7 +784,7 @@ public struct Skip: WireMessage {
   /// The reason why a scheduled run did not start.
   public enum Reason: WireEnum {
     case unspecified
-    /// An earlier execution was still live.
+    /// An earlier run of the schedule, or another run with the same payload, was in progress.
     case overlap
     /// The schedule's buffer was full.
     case bufferFull

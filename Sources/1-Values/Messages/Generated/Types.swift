@@ -738,19 +738,24 @@ public struct Deduplication: WireMessage {
   /// What happens to a new execution when an earlier execution still holds the same deduplication key.
   /// Default: `keep`.
   public var conflict: Deduplication.Conflict = .unspecified
-  /// A JSON pointer to the deduplication key in the payload, such as /host. Default: one key for the whole
-  /// job.
+  /// A JSON pointer to the deduplication key in the payload, such as /host. Default: the whole payload.
   ///
   /// A `dedup_key` in the request takes precedence.
   public var keyPointer: String = ""
   /// The time window, at most 31 days, for handling duplicates with `throttle` or `debounce`. Both require
   /// a window.
   public var window: TimeSpan?
+  /// A constant deduplication key, such as all. It makes executions duplicates of each other, whatever their
+  /// payloads are.
+  ///
+  /// It cannot be combined with `key_pointer`. A `dedup_key` in the request takes precedence.
+  public var key: String = ""
 
-  public init(conflict: Deduplication.Conflict = .unspecified, keyPointer: String = "", window: TimeSpan? = nil) {
+  public init(conflict: Deduplication.Conflict = .unspecified, keyPointer: String = "", window: TimeSpan? = nil, key: String = "") {
     self.conflict = conflict
     self.keyPointer = keyPointer
     self.window = window
+    self.key = key
   }
 
   public init() {}
@@ -834,7 +839,8 @@ public struct Target: WireMessage {
   public var wave: UInt32 = 0
   /// The pause between the end of one wave and the start of the next.
   public var wavePause: TimeSpan?
-  /// Start no further wave after the job has failed on this many hosts. Default: 0, which means no limit.
+  /// Start no further wave after the job has failed on this many hosts. With 10000, the maximum number of
+  /// hosts, the run continues through all failures. Default: 1.
   public var stopAfter: UInt32 = 0
   /// How long a wave waits for a host that is offline. Default: 5m.
   public var waitForHost: TimeSpan?
@@ -878,7 +884,8 @@ public struct PoolClaim: WireMessage {
   public init() {}
 }
 
-/// Resource limits for each attempt. A value of 0 means that the job sets no limit of its own.
+/// Resource limits for each attempt. A value of 0 means that the job sets no limit of its own. A job that
+/// sets a limit runs only on the workers that enforce it, and cannot have a launcher.
 public struct ResourceLimits: WireMessage {
   /// The maximum memory of all processes of an attempt, such as 512MiB. An attempt that exceeds it is
   /// killed.
@@ -898,7 +905,8 @@ public struct ResourceLimits: WireMessage {
   public var cpuPermille: UInt32 = 0
   /// Give a sandboxed job access to the host's network. A job without a sandbox always has access.
   public var network: Bool = false
-  /// Run only on hosts that can enforce all of the job's resource limits.
+  /// Run only on hosts whose control groups enforce the limits on memory, processes and CPU use. Other
+  /// hosts enforce them by sampling, so an attempt can briefly exceed them.
   public var strict: Bool = false
 
   public init(memoryBytes: UInt64 = 0, cpuTime: TimeSpan? = nil, processes: UInt32 = 0, openFiles: UInt32 = 0, fileBytes: UInt64 = 0, scratchBytes: UInt64 = 0, cpuPermille: UInt32 = 0, network: Bool = false, strict: Bool = false) {
@@ -2100,6 +2108,7 @@ extension Deduplication: @unsafe ProtobufCBacked {
     self.conflict = Deduplication.Conflict(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.conflict.rawValue))
     if unsafe c.pointee.key_pointer.len > 0 { self.keyPointer = try unsafe Reading.text(c.pointee.key_pointer, "key_pointer") }
     if unsafe c.pointee.window != nil { self.window = try unsafe Reading.timeout(c.pointee.window, "window") }
+    if unsafe c.pointee.key.len > 0 { self.key = try unsafe Reading.text(c.pointee.key, "key") }
   }
 
   @inline(never)
@@ -2112,6 +2121,9 @@ extension Deduplication: @unsafe ProtobufCBacked {
     if let window {
       unsafe c.pointee.window = Writing.timeout(window)
     }
+    if !key.isEmpty {
+      unsafe c.pointee.key = Writing.bytes(key)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2119,6 +2131,7 @@ extension Deduplication: @unsafe ProtobufCBacked {
     writer.field("conflict", conflict)
     writer.field("keyPointer", keyPointer)
     writer.field("window", window)
+    writer.field("key", key)
     writer.endObject()
   }
 }

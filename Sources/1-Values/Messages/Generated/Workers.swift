@@ -115,8 +115,9 @@ public struct Capabilities: WireMessage {
   /// The other features that a job may need: `commands`, `launch` (the worker honours `Lease.launch`),
   /// `secrets`, `masking`, `sandbox`, and `keep-background`, `success-exit-codes`, `reuse`, `workspace`
   /// and `parameters` (the worker honours those fields of `Launch`).
-  /// For jobs with strict limits, the list also names the limits that the
-  /// worker enforces: `memory`, `processes`, `cpu` and `scratch`.
+  /// A job that sets a resource limit needs `scratch`, which says that the worker enforces all of
+  /// `Lease.resources`, at least by sampling. Strict limits also need `memory`, `processes` or `cpu`, which
+  /// say that the kernel enforces that limit.
   /// Each of the worker's launchers is listed as `launcher:NAME`, and what it supports as
   /// `NAME/background`, `NAME/stop-anywhere`, `NAME/stop-on-host` and `NAME/ends-SECONDS`.
   /// A worker with `launchers-only` accepts only the commands that use one of its launchers. One with

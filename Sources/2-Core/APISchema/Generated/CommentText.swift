@@ -278,7 +278,7 @@ extension Comments {
     carillon.v1.Capabilities The runtimes, features and users that a worker's host supports. They may change during a session.
     carillon.v1.Capabilities.boot_id An identifier that changes each time the host boots.
     carillon.v1.Capabilities.boot_time When the host booted. For a host that is new to the cluster, this time shows whether a job already existed before the boot.
-    carillon.v1.Capabilities.features The other features that a job may need: `commands`, `launch` (the worker honours `Lease.launch`), `secrets`, `masking`, `sandbox`, and `keep-background`, `success-exit-codes`, `reuse`, `workspace` and `parameters` (the worker honours those fields of `Launch`). For jobs with strict limits, the list also names the limits that the worker enforces: `memory`, `processes`, `cpu` and `scratch`. Each of the worker's launchers is listed as `launcher:NAME`, and what it supports as `NAME/background`, `NAME/stop-anywhere`, `NAME/stop-on-host` and `NAME/ends-SECONDS`. A worker with `launchers-only` accepts only the commands that use one of its launchers. One with `leaving` gets only the remaining steps of its host's runs, and a `Drain` once there are none.
+    carillon.v1.Capabilities.features The other features that a job may need: `commands`, `launch` (the worker honours `Lease.launch`), `secrets`, `masking`, `sandbox`, and `keep-background`, `success-exit-codes`, `reuse`, `workspace` and `parameters` (the worker honours those fields of `Launch`). A job that sets a resource limit needs `scratch`, which says that the worker enforces all of `Lease.resources`, at least by sampling. Strict limits also need `memory`, `processes` or `cpu`, which say that the kernel enforces that limit. Each of the worker's launchers is listed as `launcher:NAME`, and what it supports as `NAME/background`, `NAME/stop-anywhere`, `NAME/stop-on-host` and `NAME/ends-SECONDS`. A worker with `launchers-only` accepts only the commands that use one of its launchers. One with `leaving` gets only the remaining steps of its host's runs, and a `Drain` once there are none.
     carillon.v1.Capabilities.runtimes The available runtimes, named as in `Job.runtime`. A job that needs another runtime goes to this worker only if the worker names the job's handler.
     carillon.v1.Capabilities.users The users as which the worker can run a handler, with its default user first. `*` means any user.
     carillon.v1.CertificateTerm The validity period of a certificate.
@@ -568,7 +568,8 @@ extension Comments {
     carillon.v1.DeadLetter.time When the event became a dead letter.
     carillon.v1.Deduplication A deduplication rule. Among a job's executions that have the same key, only one runs at a time. An empty message means no rule.
     carillon.v1.Deduplication.conflict What happens to a new execution when an earlier execution still holds the same deduplication key. Default: `keep`.
-    carillon.v1.Deduplication.key_pointer A JSON pointer to the deduplication key in the payload, such as /host. Default: one key for the whole job.	A `dedup_key` in the request takes precedence.
+    carillon.v1.Deduplication.key A constant deduplication key, such as all. It makes executions duplicates of each other, whatever their payloads are.	It cannot be combined with `key_pointer`. A `dedup_key` in the request takes precedence.
+    carillon.v1.Deduplication.key_pointer A JSON pointer to the deduplication key in the payload, such as /host. Default: the whole payload.	A `dedup_key` in the request takes precedence.
     carillon.v1.Deduplication.window The time window, at most 31 days, for handling duplicates with `throttle` or `debounce`. Both require a window.
     carillon.v1.DeleteBindingRequest.binding The name of the binding.
     carillon.v1.DeleteBindingRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
@@ -1275,7 +1276,7 @@ extension Comments {
     carillon.v1.Job.counts Output only. The number of the job's executions that are WAITING, that are RUNNING, and that have ended in each final state. A run with its hosts, items and command steps counts once.
     carillon.v1.Job.create_time Output only. When the job was created.
     carillon.v1.Job.creator Output only. The principal that created the job.
-    carillon.v1.Job.deduplication What happens to a new execution when another one already holds its deduplication key.	If `key_pointer` is not set, all of the job's executions that are requested without a `dedup_key` count as duplicates of each other.
+    carillon.v1.Job.deduplication What happens to a new execution when another one already holds its deduplication key.	Without `key_pointer`, `key` or a request's `dedup_key`, executions with equal payloads are duplicates.
     carillon.v1.Job.defaults_version Output only. The machine version whose defaults the definition has, or 0 for those before version 13.
     carillon.v1.Job.description A description of what the job does.
     carillon.v1.Job.directory The absolute path of the working directory. Default: the user's home for a command, and a new directory for a handler.
@@ -2293,7 +2294,7 @@ extension Comments {
     carillon.v1.ResolveSecretsResponse.Value.value The decrypted value.
     carillon.v1.ResolveSecretsResponse.Value.version The version of the secret.
     carillon.v1.ResolveSecretsResponse.values The requested secrets.
-    carillon.v1.ResourceLimits Resource limits for each attempt. A value of 0 means that the job sets no limit of its own.
+    carillon.v1.ResourceLimits Resource limits for each attempt. A value of 0 means that the job sets no limit of its own. A job that sets a limit runs only on the workers that enforce it, and cannot have a launcher.
     carillon.v1.ResourceLimits.cpu_permille The maximum CPU use of an attempt, where 1000 is one core and 500 is half a core.
     carillon.v1.ResourceLimits.cpu_time The maximum CPU time of each process of an attempt, such as 90s.
     carillon.v1.ResourceLimits.file_bytes The maximum size of a file that an attempt writes. Default: 1GiB for a handler, and no limit for a command.
@@ -2302,7 +2303,7 @@ extension Comments {
     carillon.v1.ResourceLimits.open_files The maximum number of open files of each process. Default: 1024.
     carillon.v1.ResourceLimits.processes The maximum number of processes and threads of an attempt. Default: 256.
     carillon.v1.ResourceLimits.scratch_bytes The maximum size of an attempt's scratch directory.
-    carillon.v1.ResourceLimits.strict Run only on hosts that can enforce all of the job's resource limits.
+    carillon.v1.ResourceLimits.strict Run only on hosts whose control groups enforce the limits on memory, processes and CPU use. Other hosts enforce them by sampling, so an attempt can briefly exceed them.
     carillon.v1.ResumeConsumerRequest.consumer The name of the consumer.
     carillon.v1.ResumeHostRequest.host The name of the host.
     carillon.v1.ResumeQueueRequest.queue The name of the queue.
@@ -2457,7 +2458,7 @@ extension Comments {
     carillon.v1.Schedule.name The name of the schedule, which is unique within its job. A schedule that is created without a name is named `default` or, if that name is taken, `schedule-2`, `schedule-3` and so on.
     carillon.v1.Schedule.next_run_skipped Output only. Whether the run at `next_run_time` will be skipped because of SkipDueTimes.
     carillon.v1.Schedule.next_run_time Output only. The time of the next scheduled run.
-    carillon.v1.Schedule.overlap What happens at a scheduled time while an earlier execution is still live. The default is SKIP.
+    carillon.v1.Schedule.overlap What happens at a scheduled time while an earlier run of the schedule, or another run of the job with the same payload, is in progress. The default is SKIP.
     carillon.v1.Schedule.pause Output only. Who paused the schedule, when and why. It is absent unless the schedule is paused.
     carillon.v1.Schedule.pause_on_failure If true, the schedule is paused when a run ends as FAILED, TIMEOUT or EXPIRED. A failed run of a backfill stops the backfill instead.
     carillon.v1.Schedule.payload The input of each execution.
@@ -2677,7 +2678,7 @@ extension Comments {
     carillon.v1.Target.count The number of hosts for the mode `count`.
     carillon.v1.Target.mode Whether the job runs on one, several or all of the matching hosts.	If a manifest omits the mode, the mode is `count` when `target.count` is set, and `all` otherwise.
     carillon.v1.Target.seen_within Also include offline hosts whose worker was connected within this period. With 0s, only online hosts are included. Default: 24h.
-    carillon.v1.Target.stop_after Start no further wave after the job has failed on this many hosts. Default: 0, which means no limit.
+    carillon.v1.Target.stop_after Start no further wave after the job has failed on this many hosts. With 10000, the maximum number of hosts, the run continues through all failures. Default: 1.
     carillon.v1.Target.wait_for_host How long a wave waits for a host that is offline. Default: 5m.
     carillon.v1.Target.wave The number of hosts that run the job at the same time. Each such group of hosts is a wave. Default: 0, which means all hosts.
     carillon.v1.Target.wave_pause The pause between the end of one wave and the start of the next.

@@ -43,6 +43,7 @@ extension FormRow<Job> {
     case "rate.key_pointer": text(for: info, \.rate.orEmpty.keyPointer)
     case "deduplication.key_pointer": text(for: info, \.deduplication.orEmpty.keyPointer)
     case "deduplication.window": duration(for: info, \.deduplication.orEmpty.window)
+    case "deduplication.key": text(for: info, \.deduplication.orEmpty.key)
     case "placement.required": text(for: info, \.placement.orEmpty.required)
     case "placement.preferred": text(for: info, \.placement.orEmpty.preferred)
     case "target.wave": number(for: info, \.target.orEmpty.wave)

@@ -217,10 +217,12 @@ class Deduplication(_Message):
     conflict: _b.int
     key_pointer: _b.str
     window: _duration.Duration
+    key: _b.str
     def __init__(_self, *,
         conflict: _b.int | _b.str | None = ...,
         key_pointer: _b.str | None = ...,
         window: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        key: _b.str | None = ...,
     ) -> None: ...
 class Placement(_Message):
     required: _b.str

@@ -228,6 +228,7 @@ DeduplicationFields = _t.TypedDict("DeduplicationFields", {
     "conflict": "int | str | None",
     "key_pointer": "str | None",
     "window": "_duration.Duration | float | str | _datetime.timedelta | dict[str, int] | None",
+    "key": "str | None",
 }, total=False)
 PlacementFields = _t.TypedDict("PlacementFields", {
     "required": "str | None",

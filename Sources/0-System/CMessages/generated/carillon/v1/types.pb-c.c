@@ -1115,7 +1115,7 @@ const ProtobufCEnumDescriptor carillon__v1__deduplication__conflict__descriptor 
   carillon__v1__deduplication__conflict__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__deduplication__field_descriptors[3] =
+static const ProtobufCFieldDescriptor carillon__v1__deduplication__field_descriptors[4] =
 {
   {
     "conflict",
@@ -1153,16 +1153,29 @@ static const ProtobufCFieldDescriptor carillon__v1__deduplication__field_descrip
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "key",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Deduplication, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__deduplication__field_indices_by_name[] = {
   0,   /* field[0] = conflict */
+  3,   /* field[3] = key */
   1,   /* field[1] = key_pointer */
   2,   /* field[2] = window */
 };
 static const ProtobufCIntRange carillon__v1__deduplication__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor carillon__v1__deduplication__descriptor =
 {
@@ -1172,7 +1185,7 @@ const ProtobufCMessageDescriptor carillon__v1__deduplication__descriptor =
   "Carillon__V1__Deduplication",
   "carillon.v1",
   sizeof(Carillon__V1__Deduplication),
-  3,
+  4,
   carillon__v1__deduplication__field_descriptors,
   carillon__v1__deduplication__field_indices_by_name,
   1,  carillon__v1__deduplication__number_ranges,

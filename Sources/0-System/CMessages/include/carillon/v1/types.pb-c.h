@@ -340,10 +340,11 @@ struct  Carillon__V1__Deduplication
   Carillon__V1__Deduplication__Conflict conflict;
   ProtobufCBinaryData key_pointer;
   Google__Protobuf__Duration *window;
+  ProtobufCBinaryData key;
 };
 #define CARILLON__V1__DEDUPLICATION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__deduplication__descriptor) \
-    , CARILLON__V1__DEDUPLICATION__CONFLICT__CONFLICT_UNSPECIFIED, {0,NULL}, NULL }
+    , CARILLON__V1__DEDUPLICATION__CONFLICT__CONFLICT_UNSPECIFIED, {0,NULL}, NULL, {0,NULL} }
 
 
 struct  Carillon__V1__Placement
