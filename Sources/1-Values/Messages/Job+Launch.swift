@@ -17,15 +17,20 @@ extension Job {
   /// Whether an application has applied the job through a library.
   public var isSetByCode: Bool { labels.contains { $0.key == "set-by-code" } }
 
-  /// Whether `stopOnError` applies to the command: it has several lines, and a POSIX shell runs it.
-  public var hasShellLines: Bool {
-    let text = command.utf8
-    guard text.contains(0x0A), !text.starts(with: "#!".utf8), launcher != "http" else {
-      return false
-    }
+  /// Whether `stopOnError` applies to the command, because a POSIX shell runs it.
+  public var runsInShell: Bool {
     let shells: [Substring] = ["sh", "ash", "bash", "dash", "ksh", "ksh93", "mksh", "yash", "zsh"]
-    return shells.contains(shell.split(separator: "/").last ?? "sh")
-      && text.split(separator: 0x0A).count { $0.contains { $0 > 0x20 } } > 1
+    return isCommand && !command.utf8.starts(with: "#!".utf8) && launcher != "http"
+      && shells.contains(shell.split(separator: "/").last ?? "sh")
+  }
+
+  /// Whether `stopOnError` could stop the command halfway. It is true in case of doubt.
+  public var hasSeveralStatements: Bool { runsInShell && ShellSyntax(command).hasSeveralStatements }
+  public var hasPipeline: Bool { runsInShell && ShellSyntax(command).hasPipeline }
+
+  /// Whether `stopOnError` applies to the command in machine version 12, which requires several lines.
+  public var hasShellLines: Bool {
+    runsInShell && command.utf8.split(separator: 0x0A).count { $0.contains { $0 > 0x20 } } > 1
   }
 
   /// The settings for starting the job's process, or nil if the job has none.

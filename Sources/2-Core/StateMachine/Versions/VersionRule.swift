@@ -462,8 +462,14 @@ public struct VersionRule: Sendable {
   /// Every job has the defaults of edition 2027, and the raise converts the stored ones. See
   /// `JobMigration`.
   public static let oneSetOfDefaults = VersionRule(since: .v13)
+  /// Steps run in the listed order if none of them says what it needs.
+  static let listedOrder = VersionRule(since: .v13)
+  /// A command without retries starts at most once, and running out of memory is an ordinary failure.
+  public static let commandsStartOnce = VersionRule(since: .v13)
   /// A team's boundary also holds for the form of a batch that only versions without teams propose.
   public static let boundedEarlyBatches = VersionRule(since: .v13)
+  /// `stop_on_error` also applies to a command of one line, and to the programs of a pipeline.
+  public static let anyCommandStops = VersionRule(since: .v13)
   /// The leader rejects new recipients whom it cannot reach, and an admin can declare that there are no
   /// operators.
   public static let reachableRecipients = VersionRule(since: .v13)

@@ -41,7 +41,7 @@ extension Rendering {
     lease.awaitWork = grant.awaitsWork
     if grant.limits != AttemptLimits() { lease.resources = limits(grant.limits) }
     if !grant.resource.isEmpty, let job = try? Job(decoding: grant.resource) {
-      lease.describeProcess(of: job)
+      lease.describeProcess(of: job, stopsAnyCommand: grant.stopsAnyCommand)
       if let id = grant.launchID?.value { lease.launch?.launchId = id }
       if job.reuse { lease.launch?.jobId = grant.job.text }
       if let workspace = grant.workspace?.value {
@@ -124,7 +124,8 @@ extension Rendering {
 }
 
 extension Lease {
-  mutating func describeProcess(of job: Job) {
+  /// - Parameter stopsAnyCommand: whether the cluster follows `VersionRule.anyCommandStops`.
+  mutating func describeProcess(of job: Job, stopsAnyCommand: Bool = true) {
     resources = job.resources ?? resources
     killGrace = job.timeouts?.killGrace ?? killGrace
     (progressTimeout, logs) = (job.timeouts?.progress, job.logs)
@@ -135,8 +136,10 @@ extension Lease {
     if job.awaitWork == false, !job.module.isEmpty {
       launch.orEmpty.environment.append(Label("CARILLON_AWAIT_WORK", "0"))
     }
-    // Every worker and launcher passes the command on. A prefix on the first line keeps the line numbers.
-    if job.hasShellLines, job.withEditionDefaults.stopOnError == true {
+    guard job.runsInShell, job.withEditionDefaults.stopOnError == true else { return }
+    if stopsAnyCommand {
+      launch?.command = job.commandThatStopsOnError
+    } else if job.hasShellLines {
       launch?.command = "set -e; " + job.command
     }
   }
@@ -145,7 +148,7 @@ extension Lease {
 extension Job {
   var describesProcess: Bool {
     var lease = Lease()
-    lease.describeProcess(of: self)
+    lease.describeProcess(of: self, stopsAnyCommand: false)
     return lease != Lease()
   }
 }

@@ -116,6 +116,7 @@ extension StateMachine {
     }
     if jobs[version: version].describesProcess {
       grant.resource = commandJob(of: slot)?.encoded() ?? jobs[version: version].definition.resource
+      grant.stopsAnyCommand = self.version.follows(.anyCommandStops)
       grant.launchID = executions[slot].launch.map { Boxed($0.id) }
     }
     if let own = parameters(ofVersion: version) {

@@ -1,0 +1,64 @@
+import Messages
+
+/// Builds `stopOnError` into the text of a command, which every worker and launcher passes on (decision
+/// 0096). Nothing here adds a line, so error messages keep their line numbers.
+extension Job {
+  /// Precedes a command that writes into a pipe. It turns SIGPIPE into a success, and restores `$?`.
+  /// Most shells report that signal as 141, ksh as 269, and yash as 397.
+  private static let beforeWriter = """
+    \u{20}({ carillon_status=$?; trap '{ case $? in (141|269|397) exit 0;; esac; } 2>/dev/null' EXIT; \
+    [ $carillon_status = 0 ] || (exit $carillon_status); } 2>/dev/null && :; (\u{20}
+    """
+
+  /// Gives bash the `echo` of dash. The trap keeps bash from replacing itself with the last program.
+  private static let likeDash = """
+    echo() { local IFS=" "; if [ "${1-}" = -n ]; then printf %b "${*:2}"; else printf "%b\\n" "$*"; fi; \
+    }; trap : ERR;\u{20}
+    """
+
+  /// The command as under `set -e` and `pipefail`. A single statement without a pipeline is unchanged.
+  var commandThatStopsOnError: String {
+    let syntax = ShellSyntax(command)
+    guard syntax.hasPipeline else {
+      return (syntax.hasSeveralStatements ? "set -e; " : "") + command
+    }
+    let script = "set -eo pipefail; " + toleratingSIGPIPE(in: syntax.writers)
+    let name = shell.isEmpty ? "/bin/sh" : shell
+    guard ["sh", "ash", "dash"].contains(name.split(separator: "/").last) else { return script }
+    let problem = """
+      the command has not started, because its pipeline needs a shell with pipefail: install bash where \
+      the command runs, or set stopOnError: false to ignore the failures before a |
+      """
+    return """
+      set -- \(quoted(name)) \(quoted(script)); \
+      if "$1" -o pipefail -c : 2>/dev/null; then exec "$1" -c "$2"; fi; \
+      for carillon_shell in /bin/bash bash; do if command -v $carillon_shell >/dev/null; then \
+      exec $carillon_shell --posix +B -c \(quoted(Job.likeDash))"$2" "$1"; fi; done; \
+      echo '\(problem)' >&2; exit 127
+      """
+  }
+
+  private func toleratingSIGPIPE(in writers: [Range<Int>]) -> String {
+    let text = Array(command.utf8)
+    var insertions: [(index: Int, text: String)] = []
+    for writer in writers {
+      // These read a state of the shell that a subshell lacks.
+      let readsShell =
+        text[writer].starts(with: "jobs".utf8) && text[writer].dropFirst(4).first ?? 0 <= 0x20
+        || writer.contains { text[$0..<writer.upperBound].starts(with: "PIPESTATUS".utf8) }
+      if readsShell { continue }
+      insertions += [(writer.lowerBound, Job.beforeWriter), (writer.upperBound, " ) )")]
+    }
+    var (result, index) = ([UInt8](), 0)
+    for insertion in insertions.sorted(by: { $0.index < $1.index }) {
+      result += text[index..<insertion.index] + insertion.text.utf8
+      index = insertion.index
+    }
+    return String(decoding: result + text[index...], as: UTF8.self)
+  }
+
+  private func quoted(_ text: String) -> String {
+    let parts = text.utf8.split(separator: UInt8(ascii: "'"), omittingEmptySubsequences: false)
+    return "'" + parts.map { String(decoding: $0, as: UTF8.self) }.joined(separator: "'\\''") + "'"
+  }
+}
