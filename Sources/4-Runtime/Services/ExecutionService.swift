@@ -24,7 +24,10 @@ struct ExecutionService {
     context.registerRead(&router, Method.listOutcomes, .listOutcomes)
     context.registerRead(&router, Method.getRunPlan, .getRunPlan)
     RunPreview(context: context).register(&router, Method.previewRun)
-    context.registerWrite(&router, Method.runCommand, .runCommand)
+    context.registerWrite(&router, Method.runCommand, .runCommand) {
+      (body: Bytes) throws(Failure) in
+      try UnusableValues.check(RunCommandRequest(decoding: body))
+    }
     context.registerWrite(&router, Method.approveExecution, .approveExecution)
     context.registerWrite(&router, Method.refuseExecution, .refuseExecution)
     context.registerWrite(&router, Method.cancelExecution, .cancelExecution)

@@ -32,6 +32,10 @@ struct JobWrites {
 
   // MARK: Requests
 
+  private static func check(jobs: [Job], at path: (Int) -> String) -> IgnoredFields.Check? {
+    UnusableValues.check(jobs: jobs, after: IgnoredFields.check(jobs: jobs, at: path), at: path)
+  }
+
   private static func create(_ body: Bytes, _ checks: Checks) throws(Failure) -> Converted {
     let job = try CreateJobRequest(decoding: body).job
     try checks.job(job, at: "job")
@@ -39,7 +43,7 @@ struct JobWrites {
     let warnings = warnings(aboutWhole: job ?? Job(), WireView(body).messages(1))
     return Converted(
       kind: .createJob, body: body, warnings: AnswerWarnings(warnings, in: Job.self),
-      checksHandlers: true, ignoredFields: IgnoredFields.check(jobs: [job ?? Job()]) { _ in "job" })
+      checksHandlers: true, ignoredFields: check(jobs: [job ?? Job()]) { _ in "job" })
   }
 
   private static func update(_ body: Bytes, _ checks: Checks) throws(Failure) -> Converted {
@@ -60,7 +64,8 @@ struct JobWrites {
     return Converted(
       kind: .updateJob, body: body, warnings: all,
       checksHandlers: mask.isEmpty || mask.contains("handler") || mask.contains("module")
-        || mask.contains("secrets"), ignoredFields: IgnoredFields.check(request))
+        || mask.contains("secrets"),
+      ignoredFields: UnusableValues.check(request, after: IgnoredFields.check(request)))
   }
 
   private static func apply(_ body: Bytes, _ checks: Checks) throws(Failure) -> Converted {
@@ -83,7 +88,7 @@ struct JobWrites {
       if let position = positions[schedule.job] { found.add(warnings, about: position) }
     }
     var converted = Converted(kind: .applyJobs, body: body, checksHandlers: !jobs.isEmpty)
-    converted.ignoredFields = IgnoredFields.check(jobs: jobs) { "jobs[\($0)]" }
+    converted.ignoredFields = check(jobs: jobs) { "jobs[\($0)]" }
     guard !found.isEmpty else { return converted }
     converted.warnings = AnswerWarnings(ApplyJobsResponse.self) { [found] answer in
       found.forEach(below: answer.items.count) { answer.items[$0].after?.codedWarnings.append($1) }

@@ -32,13 +32,13 @@ enum SetupChecklist {
     }
     add("Create a job", status.jobs > 0, "Schedule a command, or a flow of several steps.", create)
     add(
-      "Choose where alerts go", canAlert,
+      "Choose where alerts go", canAlert || settings.noOperators,
       "Enter a mail server and the operators' addresses, or subscribe a webhook to all jobs. "
         + .advice(noKey ?? ""),
       context.button("Set up email…", .noticeSettings)
         + context.button("Add webhook…", (.noticeChannels / "-" / "new").with("all_jobs", "true")))
     add(
-      "Get a weekly summary", settings.weeklySummary,
+      "Get a weekly summary", settings.weeklySummary || settings.noOperators,
       "It lists what failed, is paused or will expire, and proves that notifications arrive.",
       context.button("Turn on…", .noticeSettings))
     add(

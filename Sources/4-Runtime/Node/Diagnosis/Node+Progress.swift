@@ -55,7 +55,7 @@ extension Node {
     current[id] = replica.impairment
     for (node, impairment) in current where logged.impairments[node] != impairment {
       let (name, cause) = (name(of: node), ClusterMember.Impairment(impairment))
-      logger.warning(
+      logger.error(
         node == id ? "this node is impaired" : "a member is impaired",
         metadata: ["why": "\(cause.problem(of: name))", "what": "\(cause.remedy(for: name))"])
     }
@@ -72,7 +72,7 @@ extension Node {
     logged.isStalled = isStalled
     guard let leader = replica.leader else { return }
     guard isStalled else { return logger.notice("log entries are being applied again") }
-    logger.warning(
+    logger.error(
       "no progress: log entries are waiting, but none are being applied",
       metadata: [
         "leader": "\(name(of: leader))", "last": "\(replica.last)",

@@ -76,7 +76,9 @@ struct Diagnosis {
       facts.alerting = node.readMachine { machine in
         Facts.Alerting(
           settings: machine.noticeSettings, operators: machine.operatorRecipients,
-          obstacle: machine.operatorRecipients.compactMap(machine.notificationObstacle(for:)).first,
+          obstacle: machine.operatorRecipients.compactMap {
+            machine.missingTransport(for: $0, with: machine.noticeSettings)
+          }.first,
           jobsWithoutRecipients: machine.jobsWithoutRecipients,
           summaryRecipients: machine.summaryRecipients)
       }

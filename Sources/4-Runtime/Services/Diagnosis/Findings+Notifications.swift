@@ -5,14 +5,20 @@ extension Findings {
   var operators: Finding? {
     guard let alerting = facts.alerting else { return nil }
     guard !alerting.operators.isEmpty else {
+      if alerting.settings.noOperators {
+        return .good("an admin has declared that there are no operators, so alerts are only logged")
+      }
       let jobs = Findings.list(alerting.jobsWithoutRecipients)
-      return .advice(
+      return unreached(
         "nobody is notified of the cluster's own problems"
           + (jobs.isEmpty ? "" : ", or of these jobs, which have no recipients: \(jobs)"),
-        "run 'clusterctl notification setup --operators ADDRESS --weekly-summary'")
+        """
+        run 'clusterctl notification setup --smtp URL --from ADDRESS --operators ADDRESS', or declare \
+        that there are no operators with 'clusterctl notification setup --no-operators'
+        """)
     }
     if let obstacle = alerting.obstacle {
-      return .advice("an operator cannot be notified", obstacle)
+      return unreached("an operator cannot be notified", obstacle)
     }
     if alerting.settings.weeklySummary, alerting.summaryRecipients.isEmpty {
       return .advice(
@@ -20,6 +26,12 @@ extension Findings {
         "add an address with 'clusterctl notification setup --operators ADDRESS'")
     }
     return .good("the cluster's own problems are sent to \(Findings.list(alerting.operators))")
+  }
+
+  /// The check does not fail before the cluster's version lets an admin declare that there are no
+  /// operators.
+  private func unreached(_ text: String, _ remedy: String) -> Finding {
+    facts.machineVersion.follows(.reachableRecipients) ? .bad(text, remedy) : .advice(text, remedy)
   }
 
   /// Returns nil while the requests fail, which `notifications` reports.

@@ -1,13 +1,19 @@
+internal import GRPC
+internal import Logging
+internal import Masking
 internal import Messages
 internal import Node
 internal import StateMachine
 internal import Units
 
-/// Runs the checks of `clusterctl doctor` on the leader, and proposes what `ClusterMonitor` decides.
+/// Runs the checks of `clusterctl doctor` on the leader, proposes what `ClusterMonitor` decides, and
+/// logs the alerts.
 final class SelfCheck {
   let diagnosis: Diagnosis
   private var monitor = ClusterMonitor()
+  private var alertLog = AlertLog()
   private var term = Term(0)
+  private var termStart = Monotonic.zero
   /// A change of the notification settings starts a round at once.
   private var settingsVersion: UInt64 = 0
   private var isBusy = false
@@ -17,12 +23,18 @@ final class SelfCheck {
   init(_ diagnosis: Diagnosis) { self.diagnosis = diagnosis }
 
   func startIfDue() {
-    guard !isBusy else { return }
-    let version: UInt64? = node.readMachine {
-      $0.needsClusterChecks ? $0.noticeSettings.version : nil
+    if term != node.term {
+      (monitor, alertLog) = (ClusterMonitor(), AlertLog())
+      (term, termStart) = (node.term, node.turn.now)
     }
-    if version == nil || term != node.term { (monitor, term) = (ClusterMonitor(), node.term) }
-    guard let version, version != settingsVersion || monitor.isDue(at: node.wallClock) else {
+    logAlerts()
+    // Checks that are only logged can wait until a new leader has settled.
+    let hasSettled = node.turn.now >= termStart + .minutes(1)
+    let version: UInt64? = node.readMachine {
+      hasSettled || $0.recordsFindings ? $0.noticeSettings.version : nil
+    }
+    guard !isBusy, let version, version != settingsVersion || monitor.isDue(at: node.wallClock)
+    else {
       return
     }
     (isBusy, settingsVersion) = (true, version)
@@ -34,6 +46,24 @@ final class SelfCheck {
       }
       // If this entry is lost, the next round finds the same differences.
       node.submit(command, for: nil) { [self] _ in isBusy = false }
+    }
+  }
+
+  private func logAlerts() {
+    let now = node.wallClock
+    let due = node.readMachine { alertLog.step($0, findings: monitor.findings(of: $0), at: now) }
+    for line in due?.lines ?? [] {
+      node.logger.error(
+        "alert",
+        metadata: [
+          "incident": "\(line.incident)", "why": "\(Masker().mask(line.message))",
+          "what": "\(line.nextStep)",
+        ])
+    }
+    if let count = due?.waiting, count > 0 {
+      node.logger.error(
+        "more alerts are waiting to be logged",
+        metadata: ["count": "\(count)", "what": "run 'clusterctl status' to see all alerts"])
     }
   }
 

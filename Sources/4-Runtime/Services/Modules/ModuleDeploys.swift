@@ -17,7 +17,7 @@ struct ModuleDeploys {
     let manifest: ParsedManifest
     let json: JSON
     let jobs: [Job]
-    let hasFieldsWithoutEffect: Bool
+    let needsStoredJobs: Bool
     var warnings: [Warning]
 
     init(_ body: Bytes, at version: UInt32) {
@@ -25,7 +25,9 @@ struct ModuleDeploys {
       manifest = ParsedManifest(request.manifest, at: version)
       json = (try? JSON(parsing: request.manifest)) ?? .null
       jobs = manifest.jobs
-      hasFieldsWithoutEffect = jobs.contains { !$0.fieldsWithoutEffect.isEmpty }
+      needsStoredJobs = jobs.contains {
+        !$0.fieldsWithoutEffect.isEmpty || UnusableValues.mayApply(to: $0)
+      }
       warnings = ModuleDeploys.ignoredKeyWarnings(about: jobs, in: json)
     }
   }
@@ -57,10 +59,11 @@ struct ModuleDeploys {
   }
 
   private func ignoredField(in prepared: Prepared) -> Failure? {
-    guard prepared.hasFieldsWithoutEffect else { return nil }
+    guard prepared.needsStoredJobs else { return nil }
     context.node.cache(prepared.manifest)
     return context.node.readMachine {
       IgnoredFields.failure(of: prepared.request, prepared.json, jobs: prepared.jobs, in: $0)
+        ?? UnusableValues.failure(of: prepared.request, prepared.json, jobs: prepared.jobs, in: $0)
     }
   }
 
@@ -70,9 +73,7 @@ struct ModuleDeploys {
   ) {
     let (node, request) = (context.node, prepared.request)
     node.cache(prepared.manifest)
-    let idle =
-      prepared.warnings + node.warnings(aboutSecretsIn: prepared.json)
-      + (node.readMachine { $0.notificationWarnings(about: request) } ?? [])
+    let idle = prepared.warnings + node.warnings(aboutSecretsIn: prepared.json)
     guard let hash = ContentHash(text: request.bundle) else {
       return submit(command, warnings: idle, call, completion)
     }

@@ -27,15 +27,19 @@ final class NoticeService {
     typealias Method = Methods.NoticeService
     context.registerRead(&router, Method.getNoticeSettings, .getNoticeSettings)
     context.registerWrite(&router, Method.updateNoticeSettings, .updateNoticeSettings) {
-      (body: Bytes) throws(Failure) in
-      try NoticeService.check(
-        UpdateNoticeSettingsRequest(decoding: body).settings ?? NoticeSettings())
+      (body, _) throws(Failure) in
+      let request = try UpdateNoticeSettingsRequest(decoding: body)
+      try NoticeService.check(request.settings ?? NoticeSettings())
+      return ServiceContext.ConvertedRequest(
+        kind: .updateNoticeSettings, body: body,
+        ignoredFields: { UnusableValues.failure(of: request, in: $0) })
     }
     define(&router, Method.createNoticeChannel, .createNoticeChannel) { (body) throws(Failure) in
-      try CreateNoticeChannelRequest(decoding: body).channel
+      try (CreateNoticeChannelRequest(decoding: body).channel ?? NoticeChannel(), [])
     }
     define(&router, Method.updateNoticeChannel, .updateNoticeChannel) { (body) throws(Failure) in
-      try UpdateNoticeChannelRequest(decoding: body).channel
+      let request = try UpdateNoticeChannelRequest(decoding: body)
+      return (request.channel ?? NoticeChannel(), request.updateMask)
     }
     context.registerWrite(&router, Method.deleteNoticeChannel, .deleteNoticeChannel)
     context.registerRead(&router, Method.getNoticeChannel, .getNoticeChannel)
@@ -113,41 +117,49 @@ final class NoticeService {
 
   private func define(
     _ router: inout Router, _ method: Messages.Method, _ kind: CommandKind,
-    channel: @escaping @Sendable (Bytes) throws(Failure) -> NoticeChannel?
+    read: @escaping @Sendable (Bytes) throws(Failure) -> (channel: NoticeChannel, mask: [String])
   ) {
     node.serve(into: &router, method, .write, checksLargeRequests: true) { [self] call in
       let submit = { [self] (command: Command) in
-        context.submitAudited(command, for: call) { [self] in
-          call.finish($0.with(warnings(about: $0)))
+        let check: ServiceContext.StateCheck = { [self] done in
+          guard let (channel, mask) = try? read(command.body) else { return done(nil) }
+          done(failure(writing: channel, mask))
         }
+        context.submit(command, after: check, for: call) { call.finish($0) }
       }
       context.handle(call, method, kind, proceed: submit) { (body, _) throws(Failure) in
-        try NoticeService.check(channel(body) ?? NoticeChannel())
+        try NoticeService.check(read(body).channel)
         return nil
       }
     }
   }
 
-  /// Allowed hosts, secrets and the mail server may be set up after the channel, so their absence
-  /// is only a warning.
-  private func warnings(about answer: NodeAnswer) -> AnswerWarnings? {
-    guard let channel = try? NoticeChannel(decoding: answer.result.get()) else { return nil }
-    var problem = channel.addresses.first.flatMap(obstacle(for:))
-    do throws(Failure) {
-      let route = try NotificationRoute(to: channel, at: node)
-      problem = problem ?? DestinationCheck.problem(of: route.destination, policy: route.policy)
-    } catch {
-      problem = error.message
+  /// Rejects a channel that cannot be reached. One that was unreachable before can still be edited, as
+  /// long as it gets no new destination.
+  private func failure(writing given: NoticeChannel, _ mask: [String]) -> Failure? {
+    guard node.machineVersion.follows(.reachableRecipients),
+      let (new, old) = node.readMachine({ $0.noticeChannel(after: given, mask: mask) }),
+      let why = problem(reaching: new)
+    else { return nil }
+    if let old, (new.url, new.urlSecret) == (old.url, old.urlSecret),
+      new.addresses.allSatisfy(old.addresses.contains), problem(reaching: old) != nil
+    {
+      return nil
     }
-    return problem.flatMap {
-      AnswerWarnings(
-        ["notifications to this channel cannot be delivered yet: \($0)"],
-        in: \NoticeChannel.warnings)
-    }
+    let field = !new.addresses.isEmpty ? "addresses" : new.url.isEmpty ? "url_secret" : "url"
+    return .field("channel.\(field)", .fieldInvalid, "the channel cannot be reached: \(why)")
   }
 
-  private func obstacle(for recipient: String) -> String? {
-    node.readMachine { $0.notificationObstacle(for: recipient) }
+  private func problem(reaching channel: NoticeChannel) -> String? {
+    if let address = channel.addresses.first {
+      return node.readMachine { $0.missingTransport(for: address, with: $0.noticeSettings) }
+    }
+    do throws(Failure) {
+      let route = try NotificationRoute(to: channel, at: node)
+      return DestinationCheck.problem(of: route.destination, policy: route.policy)
+    } catch {
+      return error.message
+    }
   }
 
   // MARK: Test notifications
@@ -167,7 +179,9 @@ final class NoticeService {
       let address = settings.address(of: recipient)
       try NoticeService.refuse(DestinationCheck.problem(ofAddress: address), "recipient")
     }
-    if let obstacle = obstacle(for: recipient) { throw NoticeService.undelivered(obstacle) }
+    if let obstacle = node.readMachine({ $0.notificationObstacle(for: recipient) }) {
+      throw NoticeService.undelivered(obstacle)
+    }
     guard runningTests < NoticeService.maxTests else {
       throw Failure(
         .resourceExhausted, .quotaExceeded,

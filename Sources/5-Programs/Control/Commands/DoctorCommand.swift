@@ -15,6 +15,9 @@ struct DoctorCommand: ClusterCommand {
       their inventory, undelivered notifications, lagging consumers and expiring tokens. The command works \
       even if the cluster has no leader.
 
+      The check 'operators' fails until 'clusterctl notification setup' has named operators, or has \
+      declared with --no-operators that there are none.
+
       Exits with status 0 if no check failed (there may be warnings), 1 if a check failed, and \
       2 if no node responds.
 

@@ -65,7 +65,7 @@ extension Rendering {
     let state = machine.jobs[job: slot]
     let definition = machine.jobs[version: state.current].definition
     var warnings =
-      machine.warnings(aboutStepsOf: slot) + machine.notificationWarnings(for: [definition])
+      machine.warnings(aboutStepsOf: slot) + machine.notificationWarnings(for: definition)
     if !state.migration.isDisjoint(with: .changes) {
       warnings += state.migration.warnings(about: definition.message)
     }
@@ -81,7 +81,9 @@ extension Rendering {
     }
     warnings +=
       machine.selectionWarnings(ofJob: slot) + machine.warnings(aboutScheduledValuesOf: slot)
-    if !machine.hosts.added.all.isEmpty, definition.message.resources.orEmpty != ResourceLimits() {
+    if !machine.version.follows(.limitsAreRequired), !machine.hosts.added.all.isEmpty,
+      definition.message.resources.orEmpty != ResourceLimits()
+    {
       var kind = machine.jobs.kindName(
         state.current, machine.jobs[version: state.current].queue, nil)
       if definition.policy.flow?.value.target?.isSpread == true {

@@ -15,7 +15,15 @@ public struct ClusterMonitor: Sendable {
   private var lastRound = Instant.epoch
   private var lastRefresh = Instant.epoch
 
+  /// Without operators, the findings are only logged, so the state does not hold them.
+  private var unrecorded: [ClusterFinding] = []
+
   public init() {}
+
+  /// The findings that have lasted long enough to be reported.
+  public func findings(of machine: StateMachine) -> [ClusterFinding] {
+    machine.hasOperators ? machine.openFindings : unrecorded
+  }
 
   /// Rounds are a minute apart, and closer together just after something has changed.
   public func isDue(at now: Instant) -> Bool {
@@ -34,30 +42,37 @@ public struct ClusterMonitor: Sendable {
   ) -> Command? {
     if now < lastRound { self = ClusterMonitor() }
     lastRound = now
-    guard machine.needsClusterChecks else { return nil }
-    let stored = machine.openFindings
+    guard machine.heldSince == nil else {
+      self = ClusterMonitor()
+      lastRound = now
+      return nil
+    }
+    let stored = findings(of: machine)
     var command = RecordFindingsCommand()
+    func isMeasurable(_ finding: ClusterFinding) -> Bool {
+      !isClockWrong || !ClusterMonitor.timedChecks.contains(finding.check)
+    }
+    var current = machine.observations(adding: observed, at: now)
+    for index in current.indices where !machine.version.follows(.leaderDecidesAlerts) {
+      current[index].finding.lastLoss = nil
+    }
+    command.raised = raised(among: current.filter { isMeasurable($0.finding) }, stored, at: now)
+    let keys = Set(current.map(\.finding.key))
+    let absent = stored.filter {
+      !keys.contains($0.key) && isMeasurable($0) && !$0.depends(onAnyOf: unreachable)
+    }
+    command.ended = ended(among: absent, at: now)
+    for var finding in absent where finding.goneSince == nil && !command.ended.contains(finding.key)
+    {
+      finding.goneSince = now
+      if machine.version.follows(.leaderDecidesAlerts) { command.raised.append(finding) }
+    }
     if machine.hasOperators {
-      func isMeasurable(_ finding: ClusterFinding) -> Bool {
-        !isClockWrong || !ClusterMonitor.timedChecks.contains(finding.check)
-      }
-      var current = machine.observations(adding: observed, at: now)
-      for index in current.indices where !machine.version.follows(.leaderDecidesAlerts) {
-        current[index].finding.lastLoss = nil
-      }
-      command.raised = raised(among: current.filter { isMeasurable($0.finding) }, stored, at: now)
-      let keys = Set(current.map(\.finding.key))
-      let absent = stored.filter {
-        !keys.contains($0.key) && isMeasurable($0) && !$0.depends(onAnyOf: unreachable)
-      }
-      command.ended = ended(among: absent, at: now)
-      for var finding in absent
-      where finding.goneSince == nil && !command.ended.contains(finding.key) {
-        finding.goneSince = now
-        if machine.version.follows(.leaderDecidesAlerts) { command.raised.append(finding) }
-      }
+      unrecorded = []
     } else {
-      command.ended = stored.map(\.key)
+      let replaced = Set(command.ended + command.raised.map(\.key))
+      unrecorded = stored.filter { !replaced.contains($0.key) } + command.raised
+      (command.raised, command.ended) = ([], machine.openFindings.map(\.key))
     }
     guard !command.raised.isEmpty || !command.ended.isEmpty else { return nil }
     return Command(CommandHeader(.recordFindings), body: command.encoded())

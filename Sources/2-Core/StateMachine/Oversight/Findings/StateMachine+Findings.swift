@@ -15,10 +15,8 @@ extension StateMachine {
   /// The operators' email addresses and webhook channels.
   public var operatorRecipients: [String] { notificationState.operators }
 
-  /// Whether `ClusterMonitor` has anything to do.
-  public var needsClusterChecks: Bool {
-    heldSince == nil && (hasOperators || !openFindings.isEmpty)
-  }
+  /// Whether `ClusterMonitor` has anything to propose.
+  public var recordsFindings: Bool { hasOperators || !openFindings.isEmpty }
 
   /// The names of the jobs whose alerts reach nobody. O(jobs).
   public var jobsWithoutRecipients: [String] {

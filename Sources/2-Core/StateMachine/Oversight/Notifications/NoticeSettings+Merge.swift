@@ -30,7 +30,8 @@ extension NoticeSettings {
       + (version.follows(.notificationOptions) ? NoticeSettings.newerFields : [])
       + (version.follows(.operators) ? ["operators"] : [])
       + (version.follows(.leaderDecidesAlerts) ? ["weekly_summary"] : [])
-    let heartbeat = (heartbeatUrl, heartbeatUrlSecret)
+      + (version.follows(.reachableRecipients) ? ["no_operators"] : [])
+    let (heartbeat, hadNoOperators) = ((heartbeatUrl, heartbeatUrlSecret), noOperators)
     for path in mask.isEmpty ? fields : mask {
       guard fields.contains(path) else { throw .unknownMember("update_mask", allowed: fields) }
       switch path {
@@ -51,8 +52,13 @@ extension NoticeSettings {
       case "heartbeat_interval": heartbeatInterval = new.heartbeatInterval
       case "operators": operators = new.operators
       case "weekly_summary": weeklySummary = new.weeklySummary
+      case "no_operators": noOperators = new.noOperators
       default: break
       }
+    }
+    if noOperators, !operators.isEmpty {
+      guard hadNoOperators else { throw .exclusive("settings.no_operators", other: "operators") }
+      noOperators = false
     }
     if !weeklySummary { summaryTime = nil }
     if heartbeat != (heartbeatUrl, heartbeatUrlSecret) {

@@ -46,16 +46,21 @@ extension StateMachine {
         reached
         """
     }
+    return missingTransport(for: recipient, with: notificationState.settings)
+  }
+
+  /// Returns what must be set up before a recipient can be reached, or nil if nothing is missing.
+  public func missingTransport(for recipient: String, with settings: NoticeSettings) -> String? {
     if !recipient.utf8.contains(UInt8(ascii: "@")) {
       if notificationState.channel(named: recipient)?.addresses.isEmpty == true { return nil }
-      if notificationState.settings.deletedChannels.contains(recipient) {
+      if settings.deletedChannels.contains(recipient) {
         return """
           the channel '\(recipient)' was deleted: create it again with 'clusterctl notification \
           channel create', or name another recipient and run 'clusterctl notification discard \
           \(recipient)'
           """
       }
-      if lacksMailDomain(for: recipient) {
+      if settings.mailDomain.isEmpty, notificationState.channel(named: recipient) == nil {
         return
           """
           there is no channel '\(recipient)' and no mail domain is set: to send email to \
@@ -64,35 +69,48 @@ extension StateMachine {
           """
       }
     }
-    return notificationState.settings.smtpUrl.isEmpty
+    return settings.smtpUrl.isEmpty
       ? "no mail server is configured: run 'clusterctl notification setup --smtp URL --from ADDRESS'"
       : nil
   }
 
-  /// Returns whether the recipient is a local user name and no mail domain is set to complete it.
-  private func lacksMailDomain(for recipient: String) -> Bool {
-    !recipient.utf8.contains(UInt8(ascii: "@"))
-      && notificationState.channel(named: recipient) == nil
-      && notificationState.settings.mailDomain.isEmpty
+  /// Returns whether these recipients are valid, and must be reachable if they are new.
+  public func mustReach(_ recipients: [String]) -> Bool {
+    version.follows(.reachableRecipients)
+      && (try? NotifyCheck.check(recipients: recipients, "")) != nil
   }
 
-  func notificationWarnings(for definitions: [JobDefinition]) -> [Warning] {
-    let recipients = definitions.flatMap { $0.policy.notify?.to ?? [] }
-    let warnings = recipients.compactMap { recipient -> Warning? in
+  /// Returns the settings that an update results in, or nil if apply rejects it.
+  public func noticeSettings(after request: UpdateNoticeSettingsRequest) -> NoticeSettings? {
+    var settings = notificationState.settings
+    let given = request.settings ?? NoticeSettings()
+    return (try? settings.merge(given, mask: request.updateMask, at: version)).map { settings }
+  }
+
+  /// Returns the channel that a write results in and the one that it replaces, or nil if apply rejects
+  /// its fields.
+  public func noticeChannel(after given: NoticeChannel, mask: [String])
+    -> (new: NoticeChannel, old: NoticeChannel?)?
+  {
+    let old = notificationState.channels.index(nameOrID: given.name.isEmpty ? given.id : given.name)
+      .map { notificationState.channels[$0] }
+    var new = old ?? ChannelState()
+    return (try? new.merge(given, mask: mask, at: version)).map { (new.message, old?.message) }
+  }
+
+  /// Returns warnings about the stored recipients that cannot be reached, for example because the mail
+  /// server was removed.
+  func notificationWarnings(for definition: JobDefinition) -> [Warning] {
+    let warnings = (definition.policy.notify?.to ?? []).compactMap { recipient -> Warning? in
       guard let obstacle = notificationObstacle(for: recipient) else { return nil }
       let text = "notifications cannot be sent yet, because \(obstacle)"
-      return heldSince == nil && lacksMailDomain(for: recipient)
+      let isLocal =
+        !recipient.utf8.contains(UInt8(ascii: "@")) && notificationState.isMail(recipient)
+      return heldSince == nil && isLocal && notificationState.settings.mailDomain.isEmpty
         ? Warning(.noMailDomain, about: recipient, message: text)
         : Warning(.notificationsBlocked, message: text)
     }
     return Set(warnings).sorted { $0.message < $1.message }
-  }
-
-  /// Returns warnings about a manifest's recipients.
-  public func notificationWarnings(about request: ApplyModuleRequest) -> [Warning] {
-    guard let manifest = try? manifest(of: request) else { return [] }
-    return notificationWarnings(
-      for: manifest.handlers.map(\.definition) + manifest.subscriptions.map(\.definition))
   }
 
   /// Returns the recipients that have a message to seal or to send, most overdue first. O(waiting

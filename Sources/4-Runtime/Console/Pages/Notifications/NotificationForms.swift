@@ -12,15 +12,15 @@ enum NotificationForms {
           Enter one email address or channel per line. They are notified of the cluster's own \
           problems, and of jobs without recipients. Default: the channels for all jobs.
           """, text: { $0 }, parse: { $0.trimmed }
-      ).repeated(clearedBy: "no-operators"),
+      ),
+      .flag(
+        "no_operators", \.noOperators, "", "This cluster has no operators",
+        hint: "Choose this if you monitor the nodes' logs or metrics instead."),
       .flag(
         "weekly_summary", \.weeklySummary, "weekly-summary", "Send the operators a weekly summary"),
       .text(
         "smtp_url", \.smtpUrl, "smtp", "SMTP server",
-        hint: """
-          Use smtp://HOST:587 for STARTTLS, or smtps://HOST. Emails stay queued until a server \
-          is set.
-          """),
+        hint: "Use smtp://HOST:587 for STARTTLS, or smtps://HOST. Email recipients need a server."),
       .text(
         "sender", \.sender, "from", "Sender address", hint: "For example, carillon@example.org."),
       .text(
@@ -89,7 +89,7 @@ enum NotificationForms {
     return form.submits("Save") { values in
       var settings = try rows.read(values, into: stored)
       var mask = values.changed.filter { $0 != password.name }
-      let value = values.bytes(password.name)
+      let value = values.password(password.name)
       if !value.isEmpty, settings.smtpPasswordSecret.isEmpty {
         settings.smtpPasswordSecret = NoticeSettings.passwordSecret
         mask.append("smtp_password_secret")
@@ -126,8 +126,18 @@ enum NotificationForms {
   /// certificates from a file.
   static func command(changing stored: NoticeSettings, _ values: FormValues) -> CLICommand {
     let (hosts, trust) = (values.list("allowed_hosts"), "trusted_certificates")
-    let command = settingsRows.filter { $0.path != "allowed_hosts" && $0.path != trust }
-      .command(CLICommand("notification setup"), values)
+    let own = ["operators", "no_operators"]
+    var command = CLICommand("notification setup")
+    if values.changed.contains(where: own.contains) {
+      let names = values.lines("operators").map(\.trimmed)
+      command =
+        !names.isEmpty
+        ? command.options("operators", names)
+        : values.flag("no_operators")
+          ? command.flag("no-operators") : command.option(named: "operators", "")
+    }
+    command = settingsRows.filter { !(own + ["allowed_hosts", trust]).contains($0.path) }
+      .command(command, values)
       .options("allow", hosts.filter { !stored.allowedHosts.contains($0) })
       .options("disallow", stored.allowedHosts.filter { !hosts.contains($0) })
     guard values.changed.contains(trust) else { return command }

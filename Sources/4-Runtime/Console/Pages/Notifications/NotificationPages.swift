@@ -221,6 +221,9 @@ extension NoticeSettings {
       return Set(operators + subscribed).sorted().joined(separator: ", ")
     }
     let defaults = channels.filter(\.allJobs).map(\.name).joined(separator: ", ")
+    if defaults.isEmpty, noOperators {
+      return "None, as an admin has declared. Alerts are only logged."
+    }
     return defaults.isEmpty
       ? "None, so nobody is notified of the cluster's own problems."
       : "\(defaults) (subscribed to all jobs)"

@@ -13,7 +13,7 @@ enum NotificationSettingsOptions: FlagTable {
       An email address or channel to notify of the cluster's own problems, and of jobs that have no \
       recipients (default: the channels with --all-jobs). Can be repeated.
       """,
-      valueName: "recipient", clearFlag: "no-operators"),
+      valueName: "recipient"),
     FlagRow(
       "weekly_summary", "weekly-summary",
       "Send the operators a summary now and every seven days, which also proves that email arrives."
@@ -118,6 +118,12 @@ struct NotificationSetup: ClusterCommand {
   @Option(
     help: ArgumentHelp("Remove an entry that --allow added. Can be repeated.", valueName: "host"))
   var disallow: [String] = []
+  @Flag(
+    help: """
+      Remove the operators, and declare that the cluster needs none, because its log or its metrics are \
+      monitored. 'clusterctl doctor' fails until you use this flag or name operators.
+      """)
+  var noOperators = false
   @Flag(help: "Validate the settings without changing them.") var dryRun = false
 
   static func stored(on cluster: Cluster) async throws -> NoticeSettings {
@@ -128,11 +134,13 @@ struct NotificationSetup: ClusterCommand {
     let printer = Printer(format: cluster.output)
     let stored = try await NotificationSetup.stored(on: cluster)
     var request = try await request(changing: stored)
-    guard !mask.isEmpty else { return printer.object(stored, name: "settings") { stored.lines } }
+    guard !request.updateMask.isEmpty else {
+      return printer.object(stored, name: "settings") { stored.lines }
+    }
     let method = Methods.NoticeService.updateNoticeSettings
     if let smtpPasswordFile {
-      let password = try NotificationSettingsOptions.read(
-        smtpPasswordFile, for: "--smtp-password-file")
+      let password = TextFileDecoder.password(
+        try NotificationSettingsOptions.read(smtpPasswordFile, for: "--smtp-password-file"))
       // Validate first, so that rejected settings do not replace the password in use.
       request.validateOnly = true
       let _: NoticeSettings = try await cluster.write(method, request)
@@ -162,6 +170,18 @@ struct NotificationSetup: ClusterCommand {
           "--smtp-password-file and --smtp-password-secret cannot be used together", status: .usage)
       }
       wanted.smtpPasswordSecret = NoticeSettings.passwordSecret
+    }
+    var mask = mask
+    if noOperators {
+      guard !mask.contains("operators") else {
+        throw Problem("--operators and --no-operators cannot be used together", status: .usage)
+      }
+      wanted.operators = []
+      mask.append("operators")
+    }
+    if mask.contains("operators"), noOperators != stored.noOperators {
+      wanted.noOperators = noOperators
+      mask.append("no_operators")
     }
     for host in ChoiceText.split(disallow) {
       guard stored.allowedHosts.contains(host) else {
@@ -201,10 +221,12 @@ extension NoticeSettings {
     return ["notification settings   version \(version)"]
       + FieldLine.all([
         "operators": operators.isEmpty
-          ? "the channels with --all-jobs, if any (set with --operators)"
+          ? noOperators
+            ? "none, as an admin has declared (channels with --all-jobs are still notified)"
+            : "the channels with --all-jobs, if any (set with --operators or --no-operators)"
           : operators.joined(separator: ", "),
         "summary": weeklySummary ? summaryText : "none (turn on with --weekly-summary)",
-        "mail server": smtpUrl.isEmpty ? "none (emails wait until one is set)" : server,
+        "mail server": smtpUrl.isEmpty ? "none (set with --smtp)" : server,
         "from": sender,
         "mail domain": mailDomain,
         "login": smtpUser.isEmpty ? "" : "\(smtpUser), with the secret \(smtpPasswordSecret)",
