@@ -9,6 +9,7 @@ package enum FieldGroup: String, CaseIterable, Sendable {
   /// The paths of the fields in the group `common`, in the order in which a new user needs them.
   static let commonPaths = [
     "name", "command", "schedule", "zone", "placement.required", "notify.to", "secrets",
+    "timeouts.attempt",
   ]
 
   package var title: String {

@@ -1,5 +1,5 @@
 import Masking
-import Messages
+public import Messages
 import StateMachine
 
 /// The jobs read from crontabs or timers, with the warnings about them.
@@ -94,6 +94,23 @@ public struct Import: Sendable {
     guard JobCheck.isRecipient(user) else { return }
     for index in jobs.indices[index...] where jobs[index].job.notify == nil {
       (jobs[index].job.notify, jobs[index].recipients) = (NotifyPolicy(to: [user]), .user)
+    }
+  }
+
+  /// The users who become recipients only because they own a job, each with one such job.
+  public var newOwners: [(name: String, job: Job)] {
+    var seen: Set<String> = []
+    return jobs.compactMap { one in
+      one.newOwner.flatMap { seen.insert($0).inserted ? ($0, one.job) : nil }
+    }
+  }
+
+  /// Leaves the jobs' alerts to the cluster's operators.
+  /// - Parameter owners: limits the change to the jobs that have one of these `newOwners`.
+  public mutating func removeRecipients(owners: Set<String>? = nil) {
+    for index in jobs.indices where owners.map({ $0.contains(jobs[index].newOwner ?? "") }) ?? true
+    {
+      (jobs[index].job.notify, jobs[index].recipients) = (nil, owners == nil ? .flag : .unstated)
     }
   }
 

@@ -109,6 +109,12 @@ public struct ImportedJob: Sendable {
     ImportRecord.longHash([user, input, command.trimmedAtEnd].joined(separator: "\0"))
   }
 
+  /// The owner who is the recipient by default, unless the stored job has that recipient already.
+  var newOwner: String? {
+    guard recipients == .user, let name = job.notify?.to.first else { return nil }
+    return match?.notify?.to.contains(name) == true ? nil : name
+  }
+
   /// False if `match` is an unrelated job that merely has the timer's name.
   public var isMatchImported: Bool {
     line != nil || match.map { $0.importSet != nil || !$0.importRecord.isEmpty } == true

@@ -53,7 +53,7 @@ public enum Control {
   /// Runs the command that `arguments` (without the program's name) select, and returns its exit status.
   public static func run(_ arguments: [String]) async -> Int32 {
     Terminal.ignoreBrokenPipes()
-    let arguments = normalized(arguments)
+    let (typed, arguments) = (arguments, normalized(arguments))
     do {
       var command = try await parse(arguments)
       // The parser returns its own `help` command for `--help`, and a group if it has no subcommand to
@@ -65,6 +65,7 @@ public enum Control {
         let start = rest.firstIndex(where: ["--help", "-h"].contains).map { $0 + 1 } ?? 0
         Terminal.print(HelpPage(path: path, subject: rest.dropFirst(start).first ?? "").text)
       } else if var command = command as? any AsyncParsableCommand {
+        try rejectMistakenTimeout(in: typed, of: CommandPath.resolve(arguments).0)
         try await command.run()
       } else {
         try command.run()
@@ -91,6 +92,23 @@ public enum Control {
   private static func parse(_ arguments: [String]) async throws -> any ParsableCommand {
     if let command = await DirectParse.command(arguments) { return command }
     return try await Clusterctl.asyncParseAsRoot(arguments)
+  }
+
+  /// Among a job's flags, people take the global `--timeout` for the key `timeout` of job files.
+  private static func rejectMistakenTimeout(in typed: [String], of path: CommandPath)
+    throws(Problem)
+  {
+    guard [["job", "create"], ["job", "update"]].contains(path.words) else { return }
+    let flags = typed.drop { CommandPath.root.child(named: $0) == nil }.map {
+      $0.prefix { $0 != "=" }
+    }
+    guard flags.contains("--timeout"), !flags.contains("--attempt-timeout") else { return }
+    throw Problem(
+      "--timeout does not limit the job: use --attempt-timeout",
+      hint: """
+        to set how long clusterctl waits for the cluster, put --timeout first: 'clusterctl --timeout 30s \
+        \(path.words.joined(separator: " ")) …'
+        """, status: .usage)
   }
 
   static func warnIfUnoptimized() {

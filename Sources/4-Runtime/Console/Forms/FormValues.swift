@@ -74,6 +74,9 @@ struct FormValues: Sendable {
 
   func bytes(_ name: String) -> Bytes { text(name).isEmpty ? [] : Bytes(self[name].utf8) }
 
+  /// A password that is pasted from a file may begin with the file's byte order mark.
+  func password(_ name: String) -> Bytes { TextFileDecoder.password(bytes(name)) }
+
   func list(_ name: String) -> [String] {
     self[name].split(maxSplits: FormValues.maxItems) { $0 == "," || $0.isWhitespace }.map(
       String.init)

@@ -335,7 +335,6 @@ struct JobCreate: ClusterCommand {
   }
 
   func run(on cluster: Cluster) async throws {
-    Terminal.warn(settings.given.warnings(about: global))
     let job = try await definition()
     let made: Job = try await cluster.write(
       Methods.JobService.createJob, CreateJobRequest(job: job, validateOnly: dryRun))

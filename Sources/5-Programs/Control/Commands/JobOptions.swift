@@ -191,7 +191,7 @@ enum JobOptions: FlagTable {
         hint: "put binary programs in a module, or install them on the host",
         status: .data)
     }
-    return text
+    return text.replacing("\r\n", with: "\n")
   }
 
   private static func secret(_ text: String) throws -> SecretReference {
@@ -211,16 +211,6 @@ extension GivenFields {
     let stated = try await applied(to: values) { try MomentText.local(.future).read($0, $1).local }
     if isNew { Terminal.warn(StatedJob.warnings(stated)) }
     return try StatedJob.job(stated)
-  }
-
-  /// Warns about `--timeout`, which people mistake for the job's `timeout` in the API and in
-  /// manifests.
-  func warnings(about global: GlobalOptions) -> [String] {
-    guard let timeout = global.timeout, self["timeouts.attempt"] == nil else { return [] }
-    return [
-      "--timeout only limits how long this command waits for the cluster; "
-        + "to limit how long the job runs, use --attempt-timeout \(timeout)"
-    ]
   }
 }
 
@@ -283,7 +273,6 @@ struct JobUpdate: ClusterCommand {
   }
 
   func run(on cluster: Cluster) async throws {
-    Terminal.warn(settings.given.warnings(about: global))
     let stored: Job = try await cluster.read(Methods.JobService.getJob, GetJobRequest(job: job))
     let update = try await request(for: stored)
     let changed: Job = try await cluster.write(Methods.JobService.updateJob, update)

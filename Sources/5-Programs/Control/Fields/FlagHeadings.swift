@@ -28,6 +28,8 @@ extension JobCreate: HasFlagHeadings {
         return [row.flag] + single + (row.clearFlag.map { [$0] } ?? [])
       }
       if group == .data { flags = ["param", "unset-param"] + flags }
+      // A common setting, but also the first one that people look for among the timeouts.
+      if group == .attempts { flags.insert("attempt-timeout", at: 0) }
       if group == .common { flags.append("dry-run") }
       let subjects: [FieldGroup: String] = [
         .common: "", .target: "hosts", .requests: "approval", .process: "environment",

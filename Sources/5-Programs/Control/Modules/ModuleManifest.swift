@@ -198,7 +198,9 @@ package struct ModuleManifest {
     // A shell treats the carriage return as part of the last word on each line.
     let isShell = interpreter == "sh" || interpreter == "bash"
     if isShell, zip(bytes, bytes.dropFirst()).contains(where: { $0 == 13 && $1 == 10 }) {
-      warnings.append("\(handler) has Windows line endings, which the shell will misread")
+      throw Problem(
+        "\(handler) has Windows line endings, which the shell would misread",
+        hint: "save the file with Unix line endings (LF)", status: .data)
     }
     if let warning = ScriptWarning.sentence(file: handler, source: bytes) {
       warnings.append(warning)

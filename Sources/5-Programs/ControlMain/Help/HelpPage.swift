@@ -28,7 +28,9 @@ struct HelpPage {
       blocks.append(wrapped("Run '\(path.fullName) COMMAND --help' for the options of a command."))
     } else {
       let arguments = ArgumentInfo.all(of: path.command).filter { !$0.isHidden }
-      let sections = HelpSection.all(arguments, of: path.command)
+      // People who ask for `timeout` mean the job's limits, and not the global option.
+      let subject = self.subject == "timeout" ? "timeouts" : self.subject
+      let sections = HelpSection.all(arguments, of: path.command, subject: subject)
       let subjects = sections.map(\.subject).filter { !$0.isEmpty }
       let flag = "--" + subject
       let chosen = sections.filter {

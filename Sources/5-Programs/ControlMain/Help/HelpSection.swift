@@ -11,9 +11,10 @@ struct HelpSection {
   private static let routineFlags = ["--limit", "--watch", "--no-wait", "--dry-run", "--yes"]
 
   /// Sorts a command's arguments into sections. Positional arguments are first, and global options last.
-  static func all(_ arguments: [ArgumentInfo], of command: any ParsableCommand.Type)
-    -> [HelpSection]
-  {
+  /// - Parameter subject: the subject whose section also gets the flags that an earlier section has.
+  static func all(
+    _ arguments: [ArgumentInfo], of command: any ParsableCommand.Type, subject: String? = nil
+  ) -> [HelpSection] {
     var rest = arguments.filter { !$0.isGlobal }
     var sections: [HelpSection] = []
     func add(_ title: String, _ members: [ArgumentInfo], subject: String = "") {
@@ -28,7 +29,9 @@ struct HelpSection {
     add("Arguments", rest.filter { $0.kind == .positional })
     let plainCount = sections.count
     for heading in (command as? any HasFlagHeadings.Type)?.headings ?? [] {
-      add(heading.title, named(heading.flags.map { "--" + $0 }), subject: heading.subject)
+      let source = heading.subject == subject ? arguments : rest
+      let members = heading.flags.compactMap { flag in source.first { $0.name == "--" + flag } }
+      add(heading.title, members, subject: heading.subject)
     }
     while let title = rest.compactMap(\.title).first {
       add(title, rest.filter { $0.title == title })

@@ -31,23 +31,6 @@ enum ImportAdvice {
       "\(host) has \(NumberText.count(count, "slot")), and each running job takes one; \(advice)"
   }
 
-  /// Warns about recipients without a domain, such as `root`. Returns nil if there are none, or if
-  /// a mail domain is known to be set.
-  static func mailDomain(for recipients: [String], on cluster: Cluster?) async -> String? {
-    guard !recipients.isEmpty else { return nil }
-    // Only admins may read the settings.
-    let settings: NoticeSettings? = try? await cluster?.read(
-      Methods.NoticeService.getNoticeSettings, GetNoticeSettingsRequest())
-    guard settings?.mailDomain.isEmpty != false else { return nil }
-    let names = recipients.prefix(5).joined(separator: ", ") + (recipients.count > 5 ? ", …" : "")
-    return
-      """
-      notifications to \(names) cannot be sent \(settings == nil ? "unless" : "until") a mail \
-      domain is set: use 'clusterctl notification setup --mail-domain DOMAIN', or import with \
-      --notify ADDRESS
-      """
-  }
-
   /// Warns if nobody would learn that the cluster itself has a problem. Returns nothing unless the caller
   /// is an admin, because nobody else can read or change these settings.
   static func monitoring(of cluster: Cluster) async -> [String] {
@@ -57,7 +40,8 @@ enum ImportAdvice {
       Methods.NoticeService.listNoticeChannels, ListNoticeChannelsRequest(pageSize: 1_000))
     guard let settings, let page else { return [] }
     var warnings: [String] = []
-    if settings.operators.isEmpty, !page.channels.contains(where: \.allJobs) {
+    if settings.operators.isEmpty, !settings.noOperators, !page.channels.contains(where: \.allJobs)
+    {
       warnings.append(
         """
         nobody is notified of the cluster's own problems, such as low disk space: use 'clusterctl \

@@ -28,8 +28,12 @@ struct ImportApplier {
     let all = try await cluster.allJobs()
     report.result.assignNames(
       among: all.filter { !$0.isDeleted }, reserved: Set(all.filter(\.isDeleted).map(\.name)))
+    try report.result.jobs.forEach(Self.checkOwner)
+    // Cron mails a crontab's owner only if the host can send mail, and nobody has asked for more.
+    let owners = report.result.newOwners
+    let unreachable = try await Self.each(owners) { try await obstacle(to: $0, of: $1)?.recipient }
+    report.result.removeRecipients(owners: Set(unreachable))
     let result = report.result
-    try result.jobs.forEach(Self.checkOwner)
     let matched = result.jobs.compactMap(\.match?.name)
     // For many jobs, listing all schedules once is cheaper than listing them job by job.
     var schedules: [Schedule] = []
@@ -47,6 +51,7 @@ struct ImportApplier {
       JobMerge(
         one, of: result, schedules: byJob[one.job.name] ?? [], replacing: old, options: options)
     }
+    try await checkRecipients(of: zip(result.jobs, merges).map { ($0, $1.job) })
     for case (let merge, let old?) in zip(merges, replaced) where merge.job.isNewlyImported {
       report.result.warn(
         """
@@ -111,6 +116,39 @@ struct ImportApplier {
       problem.message = "cannot update job \(job.name): \(problem.message)"
       throw problem
     }
+  }
+
+  /// Fails before the first write if the cluster would reject a recipient.
+  private func checkRecipients(of jobs: [(imported: ImportedJob, merged: Job)]) async throws {
+    var seen: Set<String> = []
+    for (one, merged) in jobs {
+      for name in merged.notify?.to ?? []
+      where one.match?.notify?.to.contains(name) != true && seen.insert(name).inserted {
+        guard let why = try await obstacle(to: name, of: one.job)?.why else { continue }
+        throw Problem(
+          "nothing was changed: \(one.place): \(why)",
+          hint: "to import the jobs for another recipient or for none, use --notify or --no-notify",
+          status: .data)
+      }
+    }
+  }
+
+  /// Asks the cluster whether it can reach a recipient, because only admins may read its settings.
+  private func obstacle(to recipient: String, of job: Job) async throws
+    -> (recipient: String, why: String)?
+  {
+    var job = job
+    job.notify = NotifyPolicy(to: [recipient])
+    do {
+      let _: ApplyJobsResponse = try await cluster.write(
+        Methods.JobService.applyJobs, ApplyJobsRequest(jobs: [job], validateOnly: true))
+    } catch let problem as Problem where problem.field == "jobs[0].notify.to" {
+      return (recipient, problem.message.replacing("jobs[0].notify.to: ", with: ""))
+    } catch let problem as Problem where problem.status == .data || problem.status == .notPermitted
+    {
+      // The write itself reports any other reason.
+    }
+    return nil
   }
 
   private static func checkOwner(of one: ImportedJob) throws {

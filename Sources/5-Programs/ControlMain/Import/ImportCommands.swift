@@ -19,7 +19,8 @@ struct ImportSystemd: AsyncParsableCommand {
     discussion: """
       Creates one job from each timer and its service. Services and drop-ins are looked up next \
       to the timer file or, for an installed timer, in systemd's unit directories. Settings \
-      that the job cannot reproduce are reported.
+      that the job cannot reproduce are reported. --on names the host that runs the jobs. If a timer \
+      cannot be imported, the command imports nothing, unless you use --partial.
 
       New jobs are paused until you run 'clusterctl import enable', so that nothing runs both \
       here and under systemd.

@@ -9,7 +9,8 @@ struct ImportCrontab: AsyncParsableCommand {
     commandName: "crontab", abstract: "Import crontabs as jobs.",
     discussion: """
       Creates one job for each line of a crontab, or for each script in a directory such as \
-      /etc/cron.daily. Lines that cannot be imported are reported with the reason.
+      /etc/cron.daily. --on names the host that runs the jobs. If a line cannot be imported, the \
+      command reports the reason and imports nothing, unless you use --partial.
 
       New jobs are paused until you run 'clusterctl import enable', so that nothing runs both \
       here and under cron.

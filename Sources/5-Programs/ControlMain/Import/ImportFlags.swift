@@ -19,6 +19,8 @@ struct ImportFlags: ParsableArguments {
       "An email address or channel to notify instead of MAILTO or the owner. Can be repeated.",
       valueName: "recipient"))
   var notify: [String] = []
+  @Flag(help: "Give the jobs no recipients, so that their alerts go to the cluster's operators.")
+  var noNotify = false
   @Option(
     help: ArgumentHelp(
       "Whether to skip or allow a run while the previous run is still in progress.",
@@ -48,7 +50,10 @@ struct ImportFlags: ParsableArguments {
       valueName: "directory"),
     completion: .directory)
   var out: String?
-  @Flag(help: "Import nothing if any line or timer cannot be imported.") var strict = false
+  @Flag(help: "Import the other lines and timers if some cannot be imported, instead of failing.")
+  var partial = false
+  /// The manual of release 0.6.0 recommends this flag for what is the default.
+  @Flag(help: .private) var strict = false
   @Flag(help: "Delete jobs in the same import sets that are no longer in the files.")
   var prune = false
   @Flag(help: "Overwrite manual edits to the jobs with the values from the files.")
@@ -56,6 +61,18 @@ struct ImportFlags: ParsableArguments {
   @OptionGroup var confirmation: Confirmation
 
   func validate() throws {
+    guard !placement.on.isEmpty else {
+      throw ValidationError(
+        "--on is required: name the host that these jobs belong to, as in --on db1")
+    }
+    if partial, prune || strict {
+      throw ValidationError(
+        "--partial cannot be used with "
+          + (prune ? "--prune, which would delete the jobs of the skipped lines" : "--strict"))
+    }
+    if noNotify, !notify.isEmpty {
+      throw ValidationError("--notify and --no-notify cannot be used together")
+    }
     if out != nil, prune || overwrite {
       throw ValidationError("--prune and --overwrite have no effect with --out")
     }
@@ -111,7 +128,6 @@ struct ImportFlags: ParsableArguments {
         different
         """)
     }
-    if selector.isEmpty { result.warn("without --on host=NAME, any worker may run these jobs") }
     if overlap == .allow, catchUp != .nothing {
       result.warn("with --overlap allow, runs accumulate while the host is down; see --catch-up")
     }

@@ -18,7 +18,8 @@ struct ImportRun {
   ///   enabled.
   func finish(_ read: Import, switchOff: String) async throws {
     var report = ImportReport(result: read, isDryRun: flags.dryRun)
-    if read.skippedCount > 0, flags.strict || flags.prune || read.jobs.isEmpty {
+    if flags.noNotify { report.result.removeRecipients() }
+    if read.skippedCount > 0, !flags.partial || read.jobs.isEmpty {
       report.result.assignNames()
       if flags.dryRun { report.show(as: global.outputFormat) } else { Terminal.warn(read.warnings) }
       throw Problem(
@@ -26,9 +27,9 @@ struct ImportRun {
         nothing was changed because \(read.skippedCount) of the lines or timers cannot be \
         imported
         """,
-        hint: flags.prune
-          ? "--prune would delete their jobs; fix the lines or timers, or omit --prune"
-          : "see the warnings above for the reasons",
+        hint: flags.prune || read.jobs.isEmpty
+          ? "the warnings above give the reasons"
+          : "fix them, or add --partial to import only the others; the warnings above give the reasons",
         status: .data)
     }
     var context = ""
@@ -142,19 +143,10 @@ struct ImportRun {
   }
 
   private func advise(_ report: inout ImportReport, on cluster: Cluster?) async {
-    guard !report.result.jobs.isEmpty else { return }
-    var warnings: [String?] = []
-    if report.changes?.contains(.created) != false {
-      if crontab == nil { warnings.append(await ImportAdvice.slots(of: flags.host, on: cluster)) }
-      if let cluster { warnings += await ImportAdvice.monitoring(of: cluster) }
-    }
-    // Do not repeat a warning that the cluster has already given.
-    if !report.jobs.contains(where: { $0.hasWarning(.noMailDomain) }) {
-      let notified = Set(report.jobs.flatMap { $0.notify?.to ?? [] })
-      let recipients = report.result.localRecipients.filter(notified.contains)
-      warnings.append(await ImportAdvice.mailDomain(for: recipients, on: cluster))
-    }
-    for case let warning? in warnings { report.result.warn(warning) }
+    guard !report.result.jobs.isEmpty, report.changes?.contains(.created) != false else { return }
+    if crontab == nil { report.result.warn(await ImportAdvice.slots(of: flags.host, on: cluster)) }
+    guard let cluster else { return }
+    for warning in await ImportAdvice.monitoring(of: cluster) { report.result.warn(warning) }
   }
 
   /// The flags that a suggested command needs in order to reach the same cluster.

@@ -124,7 +124,9 @@ struct ModuleRun: AsyncParsableCommand {
           "--secret must be NAME=FILE, where NAME is one of the job's secrets",
           hint: "the job's secrets: \(names.isEmpty ? "none" : names)", status: .usage)
       }
-      do { values[parts[0]] = try SmallFile.read(parts[1], limit: 64 << 10) } catch {
+      do {
+        values[parts[0]] = TextFileDecoder.password(try SmallFile.read(parts[1], limit: 64 << 10))
+      } catch {
         // Do not print the file name, which may be the secret itself, passed by mistake.
         throw Problem("cannot read the file for --secret \(parts[0]): \(error)", status: .usage)
       }

@@ -88,7 +88,7 @@ enum SecretPages {
     form.command = rows.command(CLICommand("secret set", form["name"]), form.values)
     return form.submits("Create") { values in
       let secret = try rows.read(
-        values, into: Secret(name: values.text("name"), value: values.bytes("value")))
+        values, into: Secret(name: values.text("name"), value: values.password("value")))
       try await secret.create(context)
       return .done("Created.", at: secret.link)
     }
@@ -102,7 +102,7 @@ enum SecretPages {
     )
     form.command = CLICommand("secret set", stored.name)
     return form.submits("Save", done: "Saved.") { values in
-      try await Secret(name: stored.name, value: values.bytes("value")).update(
+      try await Secret(name: stored.name, value: values.password("value")).update(
         ["value"], version: values.version, context)
     }
   }

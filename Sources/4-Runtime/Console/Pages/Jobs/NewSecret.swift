@@ -16,7 +16,7 @@ struct NewSecret: Sendable {
   private let secret: Secret
 
   init?(_ values: FormValues) {
-    var secret = Secret(name: values.text(Self.nameField), value: values.bytes(Self.valueField))
+    var secret = Secret(name: values.text(Self.nameField), value: values.password(Self.valueField))
     guard secret != Secret() else { return nil }
     secret.modules = values.list("module")
     self.secret = secret

@@ -51,8 +51,8 @@ struct SecretSet: ClusterCommand {
     commandName: "set", abstract: "Create a secret or change its value.",
     discussion: """
       Reads the value from standard input, or prompts for it on a terminal without showing it. \
-      The trailing newline of a single line of text is removed; any other value is stored byte \
-      for byte. Settings that you do not specify are unchanged.
+      A single line of text is stored as UTF-8, without its byte order mark and final line ends. \
+      Any other value is stored byte for byte. Settings that you do not specify are unchanged.
 
       Examples:
         clusterctl secret set db/password --module billing
@@ -65,7 +65,7 @@ struct SecretSet: ClusterCommand {
   /// Captures a value passed as an argument, so that it can be rejected without being printed.
   @Argument(help: .private) var values: [String] = []
   @OptionGroup var settings: FieldFlags<Updating<SecretOptions>>
-  @Flag(help: "Keep the trailing newline of a single-line value.") var exact = false
+  @Flag(help: "Store a single line of text byte for byte, too.") var exact = false
   @Flag(help: "Validate the secret without storing it.") var dryRun = false
 
   func validate() throws {

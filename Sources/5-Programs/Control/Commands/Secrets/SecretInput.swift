@@ -9,7 +9,7 @@ enum SecretInput {
     do { bytes = try SmallFile.read(path, limit: SealedValue.maxValueBytes) } catch {
       throw Problem("cannot read the value from \(source): \(error)", status: .data)
     }
-    let value = isExact ? bytes : withoutLineEnd(bytes)
+    let value = isExact ? bytes : TextFileDecoder.password(bytes)
     guard !value.isEmpty else { throw Problem("the value from \(source) is empty", status: .data) }
     return value
   }
@@ -23,16 +23,6 @@ enum SecretInput {
         hint: "to set a multi-line value, redirect standard input: < FILE", status: .data
       )
     }
-    return Bytes(value.utf8)
-  }
-
-  /// Removes the newline that `echo` and editors append to a single line of text. Other values,
-  /// such as PEM files and binary keys, keep their last byte.
-  static func withoutLineEnd(_ bytes: Bytes) -> Bytes {
-    guard bytes.last == 0x0A else { return bytes }
-    let line = bytes.dropLast(bytes.suffix(2) == [0x0D, 0x0A] ? 2 : 1)
-    let isText =
-      line.allSatisfy { $0 >= 0x20 || $0 == 0x09 } && String(validating: line, as: UTF8.self) != nil
-    return isText ? Bytes(line) : bytes
+    return TextFileDecoder.password(Bytes(value.utf8))
   }
 }
