@@ -1265,7 +1265,7 @@ extension Comments {
     carillon.v1.Job The definition of a command, handler or flow, with the rules for running it.	An execution keeps the version of the job that it was created with, with two exceptions: waiting executions follow a change of the placement, and waiting executions of a module's job follow the newest version. Neither exception applies once a run is fixed, which happens when it is approved or when its first step, host or child can start.
     carillon.v1.Job.approval Make each execution wait until somebody with this role approves it.
     carillon.v1.Job.at_boot Run once on each eligible host after the host has booted, like `@reboot` in cron.
-    carillon.v1.Job.await_work Wait up to ten seconds for work that a handler has not awaited, and fail the attempt if it fails. Default: true.
+    carillon.v1.Job.await_work Wait up to ten seconds for work that a handler has not awaited, and fail the attempt if it fails or does not end. Default: true.
     carillon.v1.Job.bundle Output only. The hash of the bundle that new executions use.
     carillon.v1.Job.child_policy What happens when a step, a child execution or one host's part of a multi-host run does not succeed. Default: `continue` for a job that runs on multiple hosts, otherwise `fail-parent`.
     carillon.v1.Job.cleanup_scope Set `undoes: none` on a step that only reports a failure.
@@ -1337,7 +1337,7 @@ extension Comments {
     carillon.v1.Job.shell The absolute path of the shell that runs the command. Default: /bin/sh.
     carillon.v1.Job.ssh_hosts Let a run on many hosts, or a selector that only excludes hosts, reach the SSH hosts that the job may use. Otherwise the selector must name an SSH host or one of its labels. Default: true.
     carillon.v1.Job.steps Up to 100 steps to run instead of a command or handler. Each step runs a command or another job, and starts after the steps that it depends on.	If the job also runs on several hosts, all of its steps run on each host.
-    carillon.v1.Job.stop_on_error Stop a command of several lines at the first line that fails, like `set -e`. Default: true.
+    carillon.v1.Job.stop_on_error Stop the command at its first failure, also in a pipeline, like `set -e` and `pipefail`. Default: true.
     carillon.v1.Job.strict_outputs Use a step's `inputs` to say which step each value comes from.
     carillon.v1.Job.success_exit_codes Exit codes from 1 to 255 that count as success, in addition to 0.
     carillon.v1.Job.target How many of the matching hosts run the job: `all`, a number, or `one` (an ordinary run on a single host). Default: one.
