@@ -20,8 +20,8 @@ x-node: &node
     certificates:
       condition: service_completed_successfully
   restart: unless-stopped
-  # Allows 10 s for running handlers, 10 s for open calls, and 8 s for the worker to report results.
-  stop_grace_period: 40s
+  # Allows 300 s for running jobs, 10 s for open calls, and 8 s for the worker to report results.
+  stop_grace_period: 330s
   read_only: true
   tmpfs: ["/tmp:exec"]
   cap_drop: [ALL]

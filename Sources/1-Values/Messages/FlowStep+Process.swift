@@ -10,6 +10,7 @@ extension Job {
     if !step.launcher.isEmpty { (job.launcher, job.launcherOptions) = (step.launcher, []) }
     if step.keepBackground { (job.keepBackground, job.waitForBackground) = (true, false) }
     job.expectReboot = step.expectReboot
+    job.stopOnError = step.stopOnError ?? stopOnError
     job.environment.override(with: step.environment)
     job.launcherOptions.override(with: step.launcherOptions)
     return job

@@ -6,6 +6,9 @@ extension Job {
 
   /// Whether the job's process settings apply to a command: its own, or those of its steps.
   public var runsCommands: Bool { isCommand || hasStepCommands }
+
+  /// Whether a stored job's steps run in the listed order. Before machine version 13, they never did.
+  public var runsInOrder: Bool { defaultsVersion > 0 && !steps.isEmpty && !steps.statesNeeds }
 }
 
 extension FlowStep {
@@ -24,6 +27,9 @@ extension FlowStep {
 
   /// Whether the step still runs after another step has failed.
   public var isCleanup: Bool { when == .failure || when == .always }
+
+  /// Whether the step starts with its run, in a flow that does not run in the listed order.
+  public var waitsForNothing: Bool { needs.isEmpty && !isCleanup && listStep == nil }
 
   /// The output that the step fans out over, if `for_each` is `/outputs/STEP/NAME`.
   public var listOutput: (step: String, name: String)? {
@@ -59,11 +65,33 @@ extension [FlowStep] {
     return steps
   }
 
-  /// The steps with their implicit dependencies added to `needs`. A cleanup step without `needs` needs
-  /// every ordinary step, and if it always runs, also every step that runs on failure. Steps that
-  /// depend on the cleanup step are left out, so this never adds a cycle.
-  public var withImpliedNeeds: [FlowStep] { withImpliedNeeds(for: \.needs.isEmpty) }
+  /// Whether any step says what it waits for. Otherwise the steps run in the listed order.
+  public var statesNeeds: Bool { contains { !$0.needs.isEmpty || $0.needsNothing } }
 
+  /// The steps, each of which needs all that are listed before it. A failure step covers the whole run,
+  /// so it follows the last ordinary step wherever it is listed.
+  public var inListedOrder: [FlowStep] {
+    let end = lastIndex { !$0.isCleanup } ?? 0
+    func isDeferred(_ index: Int) -> Bool { index < end && self[index].when == .failure }
+    let order =
+      indices.filter { $0 <= end && !isDeferred($0) }
+      + indices.filter { $0 > end || isDeferred($0) }
+    var steps = self
+    for (position, index) in order.enumerated() {
+      steps[index].needs = order[..<position].map { self[$0].name }
+    }
+    return steps.withListNeeds
+  }
+
+  /// The steps with their implicit dependencies added to `needs`.
+  public var withImpliedNeeds: [FlowStep] {
+    statesNeeds ? withImpliedNeeds(for: \.needs.isEmpty) : inListedOrder
+  }
+
+  /// Adds the implicit dependencies of steps that do not run in the listed order. A cleanup step without
+  /// `needs` needs every ordinary step, and if it always runs, also every step that runs on failure.
+  /// Steps that depend on the cleanup step are left out, so this never adds a cycle.
+  ///
   /// - Parameter waitsForAll: whether a cleanup step gets the implicit dependencies.
   public func withImpliedNeeds(for waitsForAll: (FlowStep) -> Bool) -> [FlowStep] {
     var steps = withListNeeds

@@ -10,10 +10,11 @@ extension FlowStep {
   /// The options of the text form.
   public static let optionForms =
     """
-    when=failure, when=always, condition="FILTER", undoes=STEP,STEP, undoes=none, undoes=all, \
-    allow-failure, for-each=POINTER, parallel=N, input.NAME=SOURCE, on=HOST, spread, share-workspace, \
-    repeat-on-change, timeout=DURATION, retries=N, retry-delay=DURATION, user=NAME, expect-reboot, \
-    keep-background, env=KEY=VALUE, secret=NAME=VARIABLE, via=LAUNCHER and with=KEY=VALUE
+    needs=none, when=failure, when=always, condition="FILTER", undoes=STEP,STEP, undoes=none, \
+    undoes=all, allow-failure, for-each=POINTER, parallel=N, input.NAME=SOURCE, on=HOST, spread, \
+    share-workspace, repeat-on-change, timeout=DURATION, retries=N, retry-delay=DURATION, user=NAME, \
+    stop-on-error=false, expect-reboot, keep-background, env=KEY=VALUE, secret=NAME=VARIABLE, \
+    via=LAUNCHER and with=KEY=VALUE
     """
 
   private static let conditions: [(word: String, when: When)] = [
@@ -100,6 +101,10 @@ extension FlowStep {
       when = try expect(
         Self.conditions.first { $0.word == value.lowercased() }?.when,
         "the value success, failure or always")
+    case "needs":
+      needsNothing = try expect(
+        value == "none" ? true : nil, "the value none; write other needs as NAME:NEED,NEED")
+    case "stop-on-error": stopOnError = try flag()
     case "allow-failure": allowFailure = try flag()
     case "expect-reboot": expectReboot = try flag()
     case "keep-background": keepBackground = try flag()
@@ -181,6 +186,7 @@ extension FlowStep {
     func add(_ key: String, flag: Bool?) {
       if let flag { words.append(flag ? key : key + "=false") }
     }
+    add("needs", needsNothing ? "none" : nil)
     add("when", Self.conditions.first { $0.when == when }?.word)
     add("condition", condition)
     add("undoes", undoesText)
@@ -195,6 +201,7 @@ extension FlowStep {
     add("timeout", timeout?.exactText)
     add("retries", retries.map { String($0) })
     add("retry-delay", retryDelay?.exactText)
+    add("stop-on-error", flag: stopOnError)
     add("user", user)
     if expectReboot { words.append("expect-reboot") }
     if keepBackground { words.append("keep-background") }

@@ -22,7 +22,7 @@ extension Job {
     // Documents and maps are listed separately, because their keys are not the names of fields.
     var plain = self
     (plain.config, plain.payloadSchema, plain.steps, plain.command) = ([], [], [], "")
-    plain.edition = nil
+    (plain.edition, plain.defaultsVersion) = (nil, 0)
     let maps = Job.passwordMaps + [(path: "labels", member: \Job.labels)]
     for (_, map) in maps { plain[keyPath: map] = [] }
     var found = [Label("command", command)]

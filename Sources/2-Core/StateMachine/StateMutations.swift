@@ -114,4 +114,6 @@ package struct StateMutations: OptionSet, Sendable {
   package static let widensPlacements = StateMutations(rawValue: 1 << 56)
   /// A team's jobs and schedules can use every queue.
   package static let entersForeignQueues = StateMutations(rawValue: 1 << 57)
+  /// A command without retries is repeated after a lost attempt, like a handler.
+  package static let repeatsCommands = StateMutations(rawValue: 1 << 58)
 }

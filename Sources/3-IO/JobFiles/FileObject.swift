@@ -189,6 +189,9 @@ package struct FileObject {
       if json.text == "all" { return ["undoes_all": .number(1)] }
       if json.text == "none" || json == .array([]) { return ["undoes_nothing": .number(1)] }
     }
+    if type.name == FlowStep.typeName, key == "needs", json == .array([]) {
+      return ["needs_nothing": .number(1)]
+    }
     if type.name == FlowStep.typeName, key == "on", json != .null {
       return ["on": .text(HostSelector.text(ifHosts: try scalar()))]
     }

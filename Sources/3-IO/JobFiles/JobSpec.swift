@@ -108,6 +108,11 @@ package struct JobSpec: Hashable, Sendable {
         writer.value("all")
         continue
       }
+      if field.name == "needs_nothing" {
+        writer.key("needs")
+        JSON.array([]).write(to: &writer)
+        continue
+      }
       writer.key(field.jsonName)
       switch (values[prefix + field.name], field.kind) {
       case (_, .message(let name)):

@@ -64,9 +64,9 @@ struct NodeService: Service {
         logger.notice("stopping")
         // The worker and the node drain one after the other, and then the state is flushed.
         Daemon.manager?.stopping(
-          within: settings.options.server.drainGrace * 2 + RunningWorker.reportingTime
+          within: settings.drain + settings.options.server.drainGrace + RunningWorker.reportingTime
             + .seconds(30))
-        await worker?.drain(within: settings.options.server.drainGrace)
+        await worker?.drain(within: settings.drain)
         // Stop the console concurrently, because the node's drain is what ends the console's long
         // polls.
         async let closed: Void? = console?.stop(within: settings.options.server.drainGrace)

@@ -11,6 +11,8 @@ struct NodeSettings {
   /// The queues that the node's built-in worker serves. Empty means all queues.
   var workerQueues: [String] = []
   var worker: WorkerSettings
+  /// How long running attempts may continue when the node stops.
+  var drain = RunningWorker.defaultDrain
   var log: LogSettings
   var console: ConsoleSettings?
   var metrics: MetricsSettings?
@@ -133,8 +135,8 @@ struct NodeSettings {
     }
     worker = try WorkerSettings(reader)
     options.zoneDirectory = try reader.string("zones") ?? options.zoneDirectory
-    options.server.drainGrace =
-      try reader.duration("drain.seconds", in: .seconds(1), 0...3_600) ?? .seconds(10)
+    drain = try reader.duration("drain.seconds", in: .seconds(1), 0...3_600) ?? drain
+    options.server.drainGrace = min(drain, .seconds(10))
     if let calls = try reader.int("limits.waitingCalls", 0...1_000_000) {
       options.limits.waitingCalls = calls
     }

@@ -1,6 +1,7 @@
 import Archives
 import CLinux
 import Client
+import Dispatch
 import GRPC
 import Logging
 import NIOCore
@@ -12,6 +13,8 @@ import Worker
 
 /// A worker that runs on its own event loop, so that it never delays the node's loop.
 final class RunningWorker: Sendable {
+  /// An interrupted command without retries becomes a dead letter, so most should finish in this time.
+  static let defaultDrain = TimeSpan.minutes(5)
   /// The extra time after a drain's deadline for sending SIGTERM and SIGKILL, and for reporting
   /// that the attempts have ended.
   static let reportingTime = TimeSpan.seconds(8)
@@ -95,16 +98,21 @@ final class RunningWorker: Sendable {
       read: { $0 { _ in } })
   }
 
-  /// Stops accepting work, gives running attempts `duration` to finish, and closes the worker.
+  /// Stops accepting work, gives running attempts `duration` to finish, and closes the worker. A further
+  /// Ctrl-C ends that time.
   func drain(within duration: TimeSpan, beforeClosing: () async -> Void = {}) async {
     let (worker, finished) = (worker, finished)
-    worker.eventLoop.execute { worker.value.drain(within: duration) }
-    worker.eventLoop.scheduleTask(
-      in: .microseconds(duration.microseconds + RunningWorker.reportingTime.microseconds)
-    ) {
-      finished.succeed()
+    @Sendable func limit(to duration: TimeSpan) {
+      worker.eventLoop.execute { worker.value.drain(within: duration) }
+      let end = duration + RunningWorker.reportingTime
+      worker.eventLoop.scheduleTask(in: .microseconds(end.microseconds)) { finished.succeed() }
     }
+    limit(to: duration)
+    let interrupts = DispatchSource.makeSignalSource(signal: SIGINT)
+    interrupts.setEventHandler { limit(to: .zero) }
+    interrupts.activate()
     _ = try? await finished.futureResult.get()
+    interrupts.cancel()
     await beforeClosing()
     await close()
   }

@@ -117,7 +117,7 @@ struct WorkerCommand: AsyncParsableCommand {
   @Option(
     help: ArgumentHelp(
       "How long running attempts may take to finish when the worker stops.", valueName: "seconds"))
-  var drain = 30
+  var drain = Int(RunningWorker.defaultDrain.milliseconds / 1_000)
 
   @Option(
     help: ArgumentHelp(

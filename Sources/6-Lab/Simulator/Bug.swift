@@ -192,6 +192,9 @@ package struct Bug: Sendable {
     state(
       "repeats-lost", .repeatsLost,
       "An interrupted attempt is repeated, although its job forbids that"),
+    flows(
+      "repeats-commands", .repeatsCommands,
+      "A command without retries starts again after a lost attempt"),
     state(
       "hides-progress", .hidesProgress,
       "The progress of a large batch is not written, so that a restart creates its executions again",

@@ -123,6 +123,10 @@ def _on_of_step(value: object) -> Fields:
     return {"on": _selector(value) if isinstance(value, str) and _hosts(value) else value}
 
 
+def _needs(value: object) -> Fields:
+    return {"needs_nothing": True} if value in ([], ()) else {"needs": value}
+
+
 def _undoes(value: object) -> Fields:
     if value in ("all", "none"):
         return {"undoes_all" if value == "all" else "undoes_nothing": True}
@@ -149,7 +153,7 @@ _ON: tuple[Parser, str] = _on, 'a host such as "db1", or a label such as "rack=b
 #: The same for the keys that have a syntax of their own. Their parsers return fields of the same message.
 KEYS: dict[str, dict[str, tuple[Parser, str]]] = {
     "EnqueueRequest": {"on": _ON},
-    "FlowStep": {"on": (_on_of_step, ""), "undoes": (_undoes, "")},
+    "FlowStep": {"needs": (_needs, ""), "on": (_on_of_step, ""), "undoes": (_undoes, "")},
     "Interval": {"every": MESSAGES["Interval"]},
     "Job": {"on": _ON, "edition": (_edition, "2027, or omit the option")},
     "ResourceLimits": {"cpu_milliseconds": (_cpu_milliseconds, "")},

@@ -30,11 +30,7 @@ extension Job {
   /// Maps each step to the steps that it depends on, directly or not, apart from those for which a
   /// failure step waits only to learn the run's outcome.
   var earlierSteps: [String: Set<String>] {
-    var earlier: [String: Set<String>] = [:]
-    for step in (try? FlowCheck.ordered(steps.withImpliedNeeds)) ?? [] {
-      earlier[step.name] = step.needs.reduce(Set(step.needs)) { $0.union(earlier[$1] ?? []) }
-    }
-    return earlier
+    (runsInOrder ? steps.inListedOrder : steps.withImpliedNeeds(for: \.needs.isEmpty)).earlierSteps
   }
 
   /// Whether the flow has two steps of which neither depends on the other.
@@ -52,5 +48,16 @@ extension Job {
             && earlier[other.name]?.contains(step.name) == false
         }
     }
+  }
+}
+
+extension [FlowStep] {
+  /// Maps each step to the steps that it needs, directly or not.
+  var earlierSteps: [String: Set<String>] {
+    var earlier: [String: Set<String>] = [:]
+    for step in (try? FlowCheck.ordered(self)) ?? [] {
+      earlier[step.name] = step.needs.reduce(Set(step.needs)) { $0.union(earlier[$1] ?? []) }
+    }
+    return earlier
   }
 }

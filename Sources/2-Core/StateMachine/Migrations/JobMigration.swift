@@ -61,6 +61,7 @@ public struct JobMigration: Sendable {
 
   /// Returns the job as machine version 13 stores it. A job that is already in that form stays the same.
   public func outcome(of job: Job) -> Outcome {
+    guard job.needsMigration else { return Outcome(job: job) }
     let old = job.withEditionDefaults
     var result = Outcome(job: job.withoutRemovedKeys)
     if !job.hasEdition { stateDefaults(of: old, in: &result) }
@@ -73,6 +74,9 @@ public struct JobMigration: Sendable {
     if old.inheritValues == false {
       result.job.keepParameters { $0.runsJob ? jobs[$0.jobName] : nil }
     }
+    result.job.keepContinuingCommands(of: job)
+    result.job.keepParallelSteps()
+    result.job.defaultsVersion = Job.currentDefaults
     result.marks.formUnion(changes(of: old))
     if !KeptKey.added(to: job, in: result.job).isEmpty { result.marks.insert(.hasKeptKeys) }
     return result
@@ -83,10 +87,6 @@ public struct JobMigration: Sendable {
     var job = result.job
     job.edition = Edition.only
     job.includeParts = old.includeParts
-    if old.hasShellLines || old.steps.contains(where: { old.running(step: $0.name).hasShellLines })
-    {
-      job.stopOnError = old.stopOnError
-    }
     if !job.handler.isEmpty, job.module.isEmpty || job.isSetByCode { job.awaitWork = old.awaitWork }
     // In a job file, a target without a mode would select many hosts.
     if job.target?.mode == .unspecified { job.target?.mode = .one }
@@ -187,7 +187,10 @@ public struct JobMigration: Sendable {
     }
     if old.repeatOnChange == false, readsList { marks.insert(.lists) }
     let hasLauncher = !old.launcher.isEmpty || old.steps.contains { !$0.launcher.isEmpty }
-    if old.interruptionUsesRetry == true, hasLauncher, old.retry?.onLost != .fail {
+    let isRepeatable =
+      old.retry?.onLost == .repeat || old.retry?.retries ?? 0 > 0
+      || old.steps.contains { $0.retries ?? 0 > 0 || $0.isCleanup }
+    if old.interruptionUsesRetry == true, hasLauncher, isRepeatable, old.retry?.onLost != .fail {
       marks.insert(.interruptions)
     }
     if old.exactIntegers == false, old.runsJavaScript { marks.insert(.integers) }
@@ -222,6 +225,15 @@ public struct JobMigration: Sendable {
 }
 
 extension Job {
+  static let currentDefaults = VersionRule.oneSetOfDefaults.since.rawValue
+
+  static func defaultsVersion(at version: UInt32) -> UInt32 {
+    version.follows(.oneSetOfDefaults) ? currentDefaults : 0
+  }
+
+  /// True for earlier definitions in a job's history and in runs under way, also after the raise.
+  var needsMigration: Bool { defaultsVersion < Self.currentDefaults }
+
   /// Whether `sshHosts` decides where the job runs.
   var maySelectSSHHosts: Bool {
     target?.isSpread == true || selectsByExclusion || steps.contains { Job.onlyExcludes($0.on) }

@@ -25,6 +25,8 @@ public struct KeptKey: Hashable, Sendable {
   ]
 
   static let ofSteps: Table<FlowStep> = [
+    ("needs", { $0.needsNothing ? .array([]) : nil }),
+    ("stopOnError", { $0.stopOnError.map(JSON.bool) }),
     ("spread", { $0.spread.map(JSON.bool) }),
     ("shareWorkspace", { $0.shareWorkspace.map(JSON.bool) }),
     ("when", { $0.when == .failure ? .string("failure") : nil }),

@@ -41,11 +41,17 @@ extension StateMachine {
       output.onProgress?()
       let old = jobs[version: jobs[job: slot].current].definition
       let outcome = migration.outcome(of: old.namedMessage)
-      guard case let new = old.converted(by: { _ in outcome.job }), new != old else { continue }
-      let previous = fullSnapshot(ofJob: slot)
+      let (new, previous) = (old.converted { _ in outcome.job }, fullSnapshot(ofJob: slot))
       if var declaration = jobs[job: slot].lastDeclaration {
         convert(&declaration.definition)
         jobs[job: slot].lastDeclaration = declaration
+      }
+      var unchanged = old.namedMessage
+      unchanged.defaultsVersion = Job.currentDefaults
+      guard outcome.job != unchanged else {
+        jobs[version: jobs[job: slot].current].definition = new
+        put(job: slot, &output)
+        continue
       }
       jobs[job: slot].migration = outcome.marks
       jobs[job: slot].definedAt = nil
@@ -116,12 +122,16 @@ extension StateMachine {
     in definition: JobDefinition, replacing slot: Int32, naming mask: [String] = [], _ path: String
   ) throws(Refusal) {
     guard jobs[job: slot].migration.contains(.hasKeptKeys) else { return }
-    var new = definition.namedMessage
-    new.edition = nil
-    let asBefore = conversion(ofVersionsOf: slot, running: new.steps)(new)
-    let stored = Set(KeptKey.added(to: new, in: currentMessage(of: slot)))
-    let omitted = KeptKey.added(to: new, in: asBefore).filter {
-      stored.contains($0) && !mask.contains($0.path)
+    let new = definition.namedMessage
+    let convert = conversion(ofVersionsOf: slot, running: new.steps)
+    // The job does not remember which of the two sets of defaults it had.
+    let needed = [nil, Edition.only].flatMap { edition in
+      var old = new
+      (old.edition, old.defaultsVersion) = (edition, 0)
+      return KeptKey.added(to: new, in: convert(old))
+    }
+    let omitted = KeptKey.added(to: new, in: currentMessage(of: slot)).filter {
+      needed.contains($0) && !mask.contains($0.path)
     }
     guard omitted.isEmpty else {
       throw .badLaunch(path, rule: .omitsKeptKeys, text: KeptKey.encoded(omitted, of: new.name))

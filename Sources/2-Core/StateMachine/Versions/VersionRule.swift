@@ -468,8 +468,6 @@ public struct VersionRule: Sendable {
   public static let commandsStartOnce = VersionRule(since: .v13)
   /// A team's boundary also holds for the form of a batch that only versions without teams propose.
   public static let boundedEarlyBatches = VersionRule(since: .v13)
-  /// `stop_on_error` also applies to a command of one line, and to the programs of a pipeline.
-  public static let anyCommandStops = VersionRule(since: .v13)
   /// The leader rejects new recipients whom it cannot reach, and an admin can declare that there are no
   /// operators.
   public static let reachableRecipients = VersionRule(since: .v13)

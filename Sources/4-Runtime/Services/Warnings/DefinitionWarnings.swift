@@ -28,6 +28,20 @@ struct DefinitionWarnings {
     missingWorkspaces(of: job).compactMap { $0.warning(.fieldWithoutEffect) }
       + Self.reboots(of: job).compactMap { $0.warning(.rebootNotExpected) }
       + unusableOutputs(of: job).compactMap { $0.warning(.fieldWithoutEffect) }
+      + Self.parallelStarts(of: job).compactMap { $0.warning(.stepsStartAtOnce) }
+  }
+
+  /// One `needs` ends the listed order for all steps, which is easy to overlook.
+  private static func parallelStarts(of job: Job) -> [Finding] {
+    let first = job.steps.filter(\.waitsForNothing)
+    guard job.steps.statesNeeds, first.dropFirst().contains(where: { !$0.needsNothing }) else {
+      return []
+    }
+    let text = """
+      they start at once, because only a flow without any needs runs in the listed order: give each \
+      step its needs, or confirm the start with needs: []
+      """
+    return [Finding("needs", first, text)]
   }
 
   /// One kind of problem, and the steps that have it. A job's own command is a step without a name.

@@ -7,7 +7,8 @@ enum SilentWorkers {
   private static let remedy =
     """
     check the workers' hosts; the executions stay RUNNING until their job's without_contact \
-    period or timeout has passed, or until a job's launcher has stopped them
+    period or timeout has passed, or until a job's launcher has stopped them; if a host is down, end \
+    them with 'clusterctl execution abandon'
     """
 
   private static func problem(_ names: [String]) -> String {

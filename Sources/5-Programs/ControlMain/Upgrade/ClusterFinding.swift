@@ -18,7 +18,7 @@ struct ClusterFinding: Hashable {
       oldNodes, oldWorkers, unreadModules, django, sshHosts, idempotencyKeys, deadLetters,
       fieldsWithoutEffect,
     ]
-    return rules.compactMap { $0(input) }
+    return rules.compactMap { $0(input) } + ChangedDefault.findings(input)
   }
 }
 

@@ -39,7 +39,7 @@ struct JobFinding: Hashable {
 extension JobFinding {
   /// The consequence of omitting each key that the migration adds.
   private static let effects = [
-    "stopOnError": "a command stops at its first failed line",
+    "stopOnError": "a command stops at its first failure, also in a pipeline",
     "mayMove": "a run waits for its host, instead of moving to another",
     "includeParts": "only the event of a whole multi-host run starts the job",
     "sshHosts": "a run on many hosts, or a selector that only excludes, includes SSH hosts",
@@ -57,7 +57,9 @@ extension JobFinding {
   ]
 
   private static func set(_ key: String, _ value: JSON, step: String = "") -> JobFinding {
-    let text = "without this, " + (effects[key] ?? "the job behaves differently")
+    let effect =
+      key == "needs" && value == .array([]) ? "the steps run in the listed order" : effects[key]
+    let text = "without this, " + (effect ?? "the job behaves differently")
     return JobFinding(kind: .set, key: key, step: step, value: value, text: text)
   }
 
@@ -67,7 +69,7 @@ extension JobFinding {
     {
       let (old, new) = (FieldValues(of: old), FieldValues(of: new))
       return JobFiles.MessageType(Message.self).leaves.compactMap { leaf in
-        guard !["edition", "steps", "target.mode"].contains(leaf.path),
+        guard !["edition", "defaults_version", "steps", "target.mode"].contains(leaf.path),
           old[leaf.path] != new[leaf.path]
         else { return nil }
         if let value = new[leaf.path] {
@@ -95,6 +97,7 @@ extension JobFinding {
   private static func written(_ value: FieldValue, _ leaf: JobFiles.MessageType.Leaf) -> (
     String, JSON
   ) {
+    if leaf.path == "needs_nothing" { return ("needs", .array([])) }
     if leaf.path == "undoes_all" { return ("undoes", .string("all")) }
     if leaf.path == "undoes_nothing" { return ("undoes", .string("none")) }
     let (parent, key) = (leaf.path.dropLast(leaf.field.name.count), leaf.field.jsonName)

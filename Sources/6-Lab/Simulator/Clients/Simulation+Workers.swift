@@ -95,7 +95,7 @@ extension Simulation {
         Ask(
           request: .command(
             ClientCommands.openSession(
-              worker: number, number: clients.opens, runsCommands: mix.hasFlows)),
+              worker: number, number: clients.opens, runsCommands: mix.hasFlows || worksByCommand)),
           owner: .open(worker: number), call: call, asked: now))
     }
     if now >= clients.workers[number].confirmed + Clients.ttl, !outlast(number, session) {
@@ -374,7 +374,12 @@ extension Simulation {
     if !isHealed, random.clients.happens(mix.drops) { return }
     // Apart from the jobs of flows, only the job of `restrictWork` has no retries.
     let isOfRun = lease.job.hasPrefix(RunJobs.prefix)
-    if lease.maxAttempts == 1, !isOfRun, !clients.startedOnce.insert(execution).inserted {
+    let isProtected =
+      lease.launch?.environment.contains(RunJobs.startsOnce) == true
+      && lease.runOutcome == .unspecified
+    if lease.maxAttempts == 1, !isOfRun || isProtected,
+      !clients.startedOnce.insert(execution).inserted
+    {
       fail("\(execution) must never start twice, but started again under \(token)")
     }
     var plan = clients.workload.attemptPlan()

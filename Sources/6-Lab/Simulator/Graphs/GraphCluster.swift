@@ -22,7 +22,14 @@ final class GraphCluster {
     (self.mutations, history) = (mutations, graph.lines)
     raise(to: version)
     apply(.createPool, CreatePoolRequest(pool: StepGraph.pool).encoded())
-    for job in graph.jobs() { apply(.createJob, CreateJobRequest(job: job).encoded()) }
+    for var job in graph.jobs() {
+      // The model expects a lost attempt to be repeated, and knows the listed order only as `needs`.
+      if job.runsCommands { job.repeatLostAttempts() }
+      if version.follows(.commandsStartOnce), !job.steps.isEmpty, !job.steps.statesNeeds {
+        job.steps[0].needsNothing = true
+      }
+      apply(.createJob, CreateJobRequest(job: job).encoded())
+    }
     reload()
     for host in Self.hosts { connect(host) }
   }

@@ -25,6 +25,8 @@ struct RunJobs {
   /// The list that steps fan out over, as a member of every payload and every result.
   static let list = #""list":[1,2]"#
   static let listCount = 2
+  /// Shows a worker that the job has left `on_lost` at its default.
+  static let startsOnce = Label("STARTS_ONCE", "1")
 
   var random: SeededGenerator
   private(set) var revision = 0
@@ -55,6 +57,18 @@ struct RunJobs {
     }
     if job.runsCommands, random.happens(300) {
       job.retry = RetryPolicy(retries: 1, backoff: .fixed, delay: .milliseconds(100))
+    }
+    if job.runsCommands, version.follows(.commandsStartOnce) {
+      // Repeatable commands remain the majority, because `SuspectOracle` needs repeated losses.
+      if revision % 3 == 0 {
+        job.environment = [Self.startsOnce]
+      } else {
+        job.repeatLostAttempts()
+      }
+    }
+    // A run cannot wait out the default of an hour, which also applies after an upgrade.
+    if job.runsCommands {
+      job.timeouts = Timeouts(withoutContact: revision % 6 == 0 ? .seconds(1) : .zero)
     }
     if version.follows(.editions), revision % 2 == 0 { job.edition = Edition.only }
     job.steps = Self.statingUndoes(job.steps, at: version)
@@ -134,6 +148,7 @@ struct RunJobs {
   static func manifest(of jobs: [Job]) -> Bytes {
     let handlers = jobs.map { job in
       var members = [text("name", job.name), text("queue", queue), text("command", job.command)]
+      if job.runsCommands { members.append(#""retry":{"onLost":"repeat"}"#) }
       if job.approval != nil { members.append(#""approval":{"by":"operator","notSelf":true}"#) }
       if let target = job.target { members.append(#""target":\#(json(target))"#) }
       if !job.steps.isEmpty { members.append(#""steps":\#(array(job.steps.map(json)))"#) }
@@ -175,4 +190,11 @@ struct RunJobs {
   }
 
   private static func array(_ items: [String]) -> String { "[\(items.joined(separator: ","))]" }
+}
+
+extension Job {
+  mutating func repeatLostAttempts() {
+    if retry == nil { retry = RetryPolicy() }
+    retry?.onLost = .repeat
+  }
 }

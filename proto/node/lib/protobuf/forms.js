@@ -96,6 +96,9 @@ function selector(value) {
 }
 
 /** @param {unknown} value */
+const needs = (value) => (Array.isArray(value) && value.length === 0 ? { needsNothing: true } : { needs: value });
+
+/** @param {unknown} value */
 function undoes(value) {
   if (value === "all") return { undoesAll: true };
   return value === "none" ? { undoesNothing: true } : { undoes: value };
@@ -124,7 +127,11 @@ const ON = [
  */
 const KEYS = {
   EnqueueRequest: { on: ON },
-  FlowStep: { on: [(value) => ({ on: areHosts(value) ? selector(value) : value }), ""], undoes: [undoes, ""] },
+  FlowStep: {
+    needs: [needs, ""],
+    on: [(value) => ({ on: areHosts(value) ? selector(value) : value }), ""],
+    undoes: [undoes, ""],
+  },
   Interval: { every: MESSAGES.Interval },
   Job: { on: ON },
   ResourceLimits: { cpuMilliseconds: [cpuMilliseconds, ""] },

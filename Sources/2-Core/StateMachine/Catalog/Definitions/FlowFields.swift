@@ -79,6 +79,8 @@ extension ManifestValue<[FlowStep]> {
           name: try item.text("name") ?? "", job: try item.text("job") ?? "",
           needs: try item.texts("needs") ?? [],
           payload: item.gives("payload") ? try item.json("payload") : [])
+        step.needsNothing =
+          item.gives("needs") && step.needs.isEmpty && item.version.follows(.listedOrder)
         step.command = try item.text("command") ?? ""
         if item.gives("command"), step.runsJob {
           throw .badLaunch(item.field("command"), rule: .blank, text: "")
@@ -111,6 +113,7 @@ extension ManifestValue<[FlowStep]> {
         step.inputs = try variables.read(item, "inputs") ?? []
         step.expectReboot = try item.flag("expectReboot") ?? false
         step.keepBackground = try item.flag("keepBackground") ?? false
+        step.stopOnError = try item.flag("stopOnError")
         return step
       }
     }
@@ -122,8 +125,10 @@ extension ManifestPart {
     ManifestKey("name", .text(maximum: 255), "", "The name of the step."),
     ManifestKey("job", .text(maximum: 255), "the step's name", "The job that the step runs."),
     ManifestKey(
-      "needs", .texts, "none",
-      "The steps that must complete first. The step receives their results."),
+      "needs", .texts, "the steps listed before it, if no step has `needs`",
+      """
+      The steps that must complete first. The step receives their results. With `[]`, it starts at once.
+      """),
     ManifestKey(
       "payload", .json(maximum: FlowCheck.maxStepPayloadBytes), "the flow's payload",
       "The payload for the step's job or command."),
@@ -218,6 +223,9 @@ extension ManifestPart {
     ManifestKey(
       "keepBackground", .flag, "the job's setting",
       "Leave the command's background processes running after it has exited.", since: .v12),
+    ManifestKey(
+      "stopOnError", .flag, "the job's setting", "Stop the command at its first failure.",
+      since: .v13),
   ]
 }
 

@@ -59,7 +59,7 @@ extension FieldTable<Job> {
       manifest: .init("startWithin", .duration(max: .hours(24 * 366)), since: .v9)),
     JobField(
       "timeouts.without_contact", \.timeouts.orEmpty.withoutContact, since: .v9,
-      manifest: .init("withoutContact", .duration(max: maxDuration), since: .v9),
+      manifest: .init("withoutContact", .outage, since: .v9),
       check: { value, field throws(Refusal) in _ = try Bounds.check(span: value, field, maxDuration)
       }
     ),
@@ -173,5 +173,17 @@ extension Job {
   ) -> Retention.Rule {
     get { self[keyPath: path].orEmpty }
     set { self[keyPath: path] = newValue }
+  }
+}
+
+extension ManifestValue<TimeSpan?> {
+  /// Zero is valid once a job's default can be another value.
+  fileprivate static var outage: Self {
+    .optional(
+      ManifestValue<TimeSpan>(kind: .duration(maximum: FlowCheck.maxDuration)) {
+        object, key throws(Refusal) in
+        try object.duration(
+          key, min: object.version.follows(.commandsStartOnce) ? .zero : .milliseconds(1))
+      })
   }
 }

@@ -31,6 +31,7 @@ extension JobDefinition {
     limits.fileSize = resources.fileBytes
     var stored = JobValidation.stored(job)
     if version.follows(.oneSetOfDefaults) { stored.edition = Edition.only }
+    stored.defaultsVersion = Job.defaultsVersion(at: version)
     // Without a schedule, the zone is kept in the job until one is added.
     if job.schedule.isEmpty { stored.zone = job.zone }
     if !version.follows(.completeJobMessages) { adjustUpToVersion8(&stored, of: job, at: version) }
@@ -56,7 +57,7 @@ extension JobDefinition {
       delay: backoff.initial, maxDelay: job.retry?.maxDelay ?? Backoff().cap,
       jitterPercent: backoff.jitterPercent, multiplierPermille: job.retry?.multiplierPermille ?? 0,
       lostLimit: job.retry?.lostLimit ?? 0, finalExitCodes: job.retry?.finalExitCodes ?? [],
-      onLost: policy.failsOnLost ? .fail : .unspecified)
+      onLost: job.needsMigration && policy.onLost != .fail ? .unspecified : policy.onLost)
     job.timeouts.orEmpty.attempt = statedTimeout
     if job.resources == nil, limits != AttemptLimits() { job.resources = resourceLimits }
     return job

@@ -1,13 +1,14 @@
 public import Messages
-public import Units
+import Units
 
 /// The fields of a job that the record format of `JobDefinition` lacks. They are extracted from the
 /// stored message once, so that no decision has to decode it.
 public struct JobPolicy: Hashable, Sendable {
   /// How long an attempt keeps running without a renewal, beyond its session's time to live.
-  public var withoutContact = TimeSpan.zero
-  /// Whether an interrupted attempt fails its execution instead of being retried.
-  public var failsOnLost = false
+  var withoutContact: TimeSpan?
+  var onLost = RetryPolicy.OnLost.unspecified
+  /// Whether the job or one of its steps runs a user's command, which may not be safe to repeat.
+  var runsCommands = false
   public var retention: Retention?
   /// The secrets of the job and of all its steps.
   public var secrets: [SecretReference] = []
@@ -34,8 +35,8 @@ public struct JobPolicy: Hashable, Sendable {
   init() {}
 
   init(_ job: Job) {
-    withoutContact = job.timeouts?.withoutContact ?? .zero
-    failsOnLost = job.retry?.onLost == .fail
+    (withoutContact, onLost) = (job.timeouts?.withoutContact, job.retry.orEmpty.onLost)
+    runsCommands = job.runsCommands && job.handler.isEmpty
     retention = job.retention
     secrets = job.allSecrets
     notify = job.notify

@@ -172,6 +172,7 @@ enum JobValidation {
     guard version.follows(.bootJobs) else { return job }
     var job = job
     if job.schedule == Job.bootSchedule { (job.schedule, job.atBoot) = ("", true) }
+    job.defaultsVersion = Job.defaultsVersion(at: version)
     if job.edition ?? 0 == 0 {
       job.edition = version.follows(.oneSetOfDefaults) ? Edition.only : nil
     }

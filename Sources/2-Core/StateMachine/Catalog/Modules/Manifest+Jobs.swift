@@ -20,7 +20,7 @@ extension Manifest {
   func job(_ item: ManifestObject) throws(Refusal) -> Job {
     let defaults = JobDefinition()
     var job = Job(module: name, queue: defaults.queue, priority: UInt32(defaults.priority))
-    job.edition = edition
+    (job.edition, job.defaultsVersion) = (edition, Job.defaultsVersion(at: version))
     let isCommand = item.gives("command")
     if isCommand, item.gives("handler") {
       throw .exclusive(item.field("command"), other: "handler")

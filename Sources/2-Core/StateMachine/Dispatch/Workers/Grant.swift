@@ -41,7 +41,6 @@ public struct Grant: Hashable, Sendable {
   public var withoutContact = TimeSpan.zero
   var maxOverrun = TimeSpan.zero
   var awaitsWork = false
-  var stopsAnyCommand = false
   var collectsOutputs = false
   var isOutsideWorkspace = false
   var inheritedValues: [InheritedValues] = []

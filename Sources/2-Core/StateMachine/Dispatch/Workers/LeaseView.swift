@@ -41,7 +41,7 @@ extension Rendering {
     lease.awaitWork = grant.awaitsWork
     if grant.limits != AttemptLimits() { lease.resources = limits(grant.limits) }
     if !grant.resource.isEmpty, let job = try? Job(decoding: grant.resource) {
-      lease.describeProcess(of: job, stopsAnyCommand: grant.stopsAnyCommand)
+      lease.describeProcess(of: job)
       if let id = grant.launchID?.value { lease.launch?.launchId = id }
       if job.reuse { lease.launch?.jobId = grant.job.text }
       if let workspace = grant.workspace?.value {
@@ -124,8 +124,7 @@ extension Rendering {
 }
 
 extension Lease {
-  /// - Parameter stopsAnyCommand: whether the cluster follows `VersionRule.anyCommandStops`.
-  mutating func describeProcess(of job: Job, stopsAnyCommand: Bool = true) {
+  mutating func describeProcess(of job: Job) {
     resources = job.resources ?? resources
     killGrace = job.timeouts?.killGrace ?? killGrace
     (progressTimeout, logs) = (job.timeouts?.progress, job.logs)
@@ -137,7 +136,7 @@ extension Lease {
       launch.orEmpty.environment.append(Label("CARILLON_AWAIT_WORK", "0"))
     }
     guard job.runsInShell, job.withEditionDefaults.stopOnError == true else { return }
-    if stopsAnyCommand {
+    if !job.needsMigration {
       launch?.command = job.commandThatStopsOnError
     } else if job.hasShellLines {
       launch?.command = "set -e; " + job.command
@@ -148,7 +147,7 @@ extension Lease {
 extension Job {
   var describesProcess: Bool {
     var lease = Lease()
-    lease.describeProcess(of: self, stopsAnyCommand: false)
+    lease.describeProcess(of: self)
     return lease != Lease()
   }
 }

@@ -116,7 +116,6 @@ extension StateMachine {
     }
     if jobs[version: version].describesProcess {
       grant.resource = commandJob(of: slot)?.encoded() ?? jobs[version: version].definition.resource
-      grant.stopsAnyCommand = self.version.follows(.anyCommandStops)
       grant.launchID = executions[slot].launch.map { Boxed($0.id) }
     }
     if let own = parameters(ofVersion: version) {
@@ -131,7 +130,7 @@ extension StateMachine {
       addValuesByRules(for: slot, to: &grant)
     }
     grant.masking = settings.masking(with: jobs[version: version].definition.policy.masking)
-    grant.withoutContact = jobs[version: version].definition.policy.withoutContact
+    grant.withoutContact = jobs[version: version].definition.policy.withoutContact ?? .zero
     grant.maxOverrun = maxOverrun(of: slot)
     grant.awaitsWork =
       jobs[version: version].definition.policy.awaitsWork && self.version.follows(.overruns)
@@ -143,6 +142,7 @@ extension StateMachine {
     }
     if settings.logLimit != StateMachine.defaultLogLimit { grant.logLimit = settings.logLimit }
     if !executions[slot].options.isEmpty || jobs[version: version].definition.policy.attempts != nil
+      || jobs[version: version].definition.policy.runsCommands
     {
       if let owner = executions[slot].options.payloadOwner {
         grant.runPayload = flows[owner]?.source.payload

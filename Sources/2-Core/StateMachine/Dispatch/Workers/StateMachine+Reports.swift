@@ -157,14 +157,15 @@ extension StateMachine {
       endInterruptedLaunch(slot, attempt, &output)
     case .lost where report.details.reason == LauncherName.stopConfirmed && hasCommandEnded(slot):
       endWithUnknownOutcome(slot, attempt, &output)
-    case .none, .completed, .failed, .timeout, .cancelled, .snoozed:
-      endAttempt(
-        slot, attempt, retryAfter: report.retryAfter, isFinal: isFinal,
-        reason: isFinal ? "NOT_TO_BE_RETRIED" : "OUT_OF_RETRIES", &output)
-    case .memory, .lost:
+    case .lost,
+      .memory where !version.follows(.commandsStartOnce):
       // A supervisor takes all attempts with it, but the worker reports them one by one.
       let isShared = report.outcome == .lost && report.details.reason == "SUPERVISOR"
       endLost(slot, attempt, waits: true, isShared: isShared, &output)
+    case .none, .completed, .failed, .timeout, .cancelled, .snoozed, .memory:
+      endAttempt(
+        slot, attempt, retryAfter: report.retryAfter, isFinal: isFinal,
+        reason: isFinal ? "NOT_TO_BE_RETRIED" : "OUT_OF_RETRIES", &output)
     }
     return result(of: report.execution)
   }

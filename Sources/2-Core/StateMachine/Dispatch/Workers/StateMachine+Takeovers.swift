@@ -119,7 +119,7 @@ extension StateMachine {
     var lease = Lease(
       execution: live.id.text, token: live.token.rawValue, job: jobs[job: live.job].name,
       attempt: UInt32(live.attempt))
-    lease.describeProcess(of: job, stopsAnyCommand: version.follows(.anyCommandStops))
+    lease.describeProcess(of: job)
     lease.launch?.launchId = launch.id
     lease.masking = settings.masking(with: job.masking)
     let newest = jobs[job: live.job].current

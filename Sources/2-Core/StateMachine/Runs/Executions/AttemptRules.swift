@@ -34,17 +34,21 @@ struct AttemptPolicy: Hashable, Sendable {
 
 /// The effective attempt settings of one execution: its own values, falling back to its job's.
 struct AttemptRules {
+  static let outageOfSingleAttempt = TimeSpan.hours(1)
+
   var attempts: UInt32
   var backoff: Backoff
   var timeout: TimeSpan
-  var failsOnLost: Bool
-  var withoutContact: TimeSpan
+  private var onLost: RetryPolicy.OnLost
+  private var statedOutage: TimeSpan?
   var policy: AttemptPolicy
+
+  var failsOnLost: Bool { onLost == .fail }
+  var withoutContact: TimeSpan { statedOutage ?? .zero }
 
   init(_ definition: JobDefinition, _ own: AttemptOptions?) {
     (attempts, backoff, timeout) = (definition.attempts, definition.backoff, definition.timeout)
-    failsOnLost = definition.policy.failsOnLost
-    withoutContact = definition.policy.withoutContact
+    (onLost, statedOutage) = (definition.policy.onLost, definition.policy.withoutContact)
     policy = definition.policy.attempts?.value ?? AttemptPolicy()
     if let own { override(own.retry.orEmpty, own.timeouts.orEmpty) }
     backoff.multiplierPermille = policy.multiplierPermille
@@ -59,16 +63,30 @@ struct AttemptRules {
     backoff.initial = retry.delay ?? backoff.initial
     backoff.cap = retry.maxDelay ?? max(backoff.cap, backoff.initial)
     if retry.jitterPercent != 0 { backoff.jitterPercent = retry.jitterPercent }
-    if retry.onLost != .unspecified { failsOnLost = retry.onLost == .fail }
+    if retry.onLost != .unspecified { onLost = retry.onLost }
     if let attempt = timeouts.attempt, attempt > .zero { timeout = attempt }
-    withoutContact = timeouts.withoutContact ?? withoutContact
+    statedOutage = timeouts.withoutContact ?? statedOutage
+  }
+
+  /// Nobody has promised that a command without retries is safe to repeat. Because no other attempt could
+  /// replace it, it is not killed when its worker loses contact.
+  fileprivate mutating func protectCommand(isCleanup: Bool) {
+    guard attempts == 1 else { return }
+    if onLost == .unspecified, !isCleanup { onLost = .fail }
+    if failsOnLost { statedOutage = statedOutage ?? Self.outageOfSingleAttempt }
   }
 }
 
 extension StateMachine {
   func rules(of slot: Int32) -> AttemptRules {
-    AttemptRules(
-      jobs[version: executions[slot].version].definition, executions[slot].options.attempts)
+    let own = executions[slot].version
+    var rules = AttemptRules(jobs[version: own].definition, executions[slot].options.attempts)
+    if jobs[version: own].definition.policy.runsCommands, version.follows(.commandsStartOnce),
+      !mutations.contains(.repeatsCommands)
+    {
+      rules.protectCommand(isCleanup: flow(cleanedUpBy: executions[slot].options.flow) != nil)
+    }
+    return rules
   }
 
   /// The time between SIGTERM and SIGKILL.

@@ -181,7 +181,7 @@ extension StateMachine {
     return true
   }
 
-  /// Handles LOST and MEMORY. The execution returns to the queue, but fails after too many such
+  /// Handles LOST. The execution returns to the queue, but fails after too many such
   /// outcomes in a row. If a worker reported the end, a random backoff separates the retry from
   /// those of other attempts that it brought down.
   ///
@@ -240,7 +240,7 @@ extension StateMachine {
   static let maxAttempts: UInt16 = 60_000
   static let handedBackAtOnce: Int64 = 10
 
-  /// Handles FAILED and TIMEOUT. Schedules another attempt if one is left, and otherwise ends the
+  /// Handles FAILED, MEMORY and TIMEOUT. Schedules another attempt if one is left, and otherwise ends the
   /// execution.
   mutating func endAttempt(
     _ slot: Int32, _ attempt: AttemptRecord, retryAfter: TimeSpan?, isFinal: Bool,

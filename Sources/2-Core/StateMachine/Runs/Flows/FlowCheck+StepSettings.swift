@@ -37,6 +37,7 @@ extension FlowCheck {
         ("environment", step.environment.isEmpty), ("launcher", step.launcher.isEmpty),
         (options, step.launcherOptions.isEmpty), (reboot, !step.expectReboot),
         (background, !step.keepBackground),
+        (isManifest ? "stopOnError" : "stop_on_error", step.stopOnError == nil),
       ]
       guard let (first, _) = settings.first(where: { !$1 }) else { continue }
       if step.runsJob { throw .flow(FlowRefusal(.needsCommand, key(first), names: [step.jobName])) }

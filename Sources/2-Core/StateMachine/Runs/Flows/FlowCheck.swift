@@ -118,6 +118,9 @@ enum FlowCheck {
   {
     if !step.runsJob, !step.job.isEmpty { throw .exclusive(field("command"), other: "job") }
     try LaunchCheck.command(step.command, field("command"))
+    if step.needsNothing, !step.needs.isEmpty {
+      throw .exclusive(field("needs"), other: "needs_nothing")
+    }
     if case .unrecognized(let value) = step.when {
       throw .unknownValue(field("when"), value: value)
     }

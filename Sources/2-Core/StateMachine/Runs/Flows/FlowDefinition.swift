@@ -8,6 +8,7 @@ struct FlowDefinition: Sendable, Hashable {
   /// The same steps as runs have them from machine version 11 on: with their defaults,
   /// and with the implied needs and the order of that version.
   let wholeRunSteps: [FlowStep]
+  let isInOrder: Bool
   /// The names of the cleanup steps that name no `needs`, and therefore wait for all other steps.
   let waitsForAll: [String]
   /// The parsed conditions, by the names of their steps.
@@ -32,6 +33,7 @@ struct FlowDefinition: Sendable, Hashable {
     }
     steps = (try? FlowCheck.ordered(job.steps.withImpliedNeedsUpToVersion10)) ?? []
     waitsForAll = job.steps.filter { $0.isCleanup && $0.needs.isEmpty }.map(\.name)
+    isInOrder = job.runsInOrder
     wholeRunSteps = (try? FlowCheck.ordered(job.plannedSteps)) ?? []
     (hasCommands, target, policy) = (job.hasStepCommands, job.target, job.childPolicy)
     environment = job.environment

@@ -32,10 +32,11 @@ struct StepRules {
 
   // MARK: Skips
 
-  /// A step runs if none of its needs failed and at least one ran.
+  /// A step runs if none of its needs failed and at least one ran. In the listed order, none has to run.
   private func verdict(onWork index: Int, _ before: [FlowMember]) -> Verdict {
     let needs = members[index].needs
     if before.contains(where: \.isRejected) || needs.contains(where: hasFailed) { return .skip() }
+    if definition.isInOrder { return .run }
     let (through, direct) = (needs.filter(isTransparent), needs.filter { !isTransparent($0) })
     if needs.isEmpty || direct.contains(where: { members[$0].status == .ended }) { return .run }
     if !through.isEmpty, mutations.contains(.runsAfterSkippedBranches) { return .run }

@@ -91,6 +91,7 @@ struct PlanWalk {
       member.rule = StepRule(step, namesNeeds: !waitsForAll.contains(step.name))
       var row = RunPlan.Part()
       (row.path, row.needs) = (step.name, member.rule.namesNeeds ? step.needs : [])
+      if definition.policy.flow?.value.isInOrder == true { row.needs = row.needs.suffix(1) }
       (row.runsOnFailure, row.runsAlways) = (step.when == .failure, step.when == .always)
       (row.allowFailure, row.forEach) = (step.allowFailure, step.forEach)
       row.condition = step.condition

@@ -2,8 +2,8 @@ import Messages
 import Units
 
 /// Up to machine version 12, a job without an edition has the defaults of release 0.5.0. Later versions
-/// store every definition with the edition. So only the definitions that
-/// `JobMigration` has not converted lack it: those in a job's history, and those of runs under way.
+/// store every definition with the edition, so only definitions in a job's history and in runs under way
+/// can lack it.
 extension Job {
   var hasEdition: Bool { edition == Edition.only }
 
@@ -32,6 +32,7 @@ extension Job {
   /// The steps with their defaults, and with all the steps that they wait for in `needs`.
   var plannedSteps: [FlowStep] {
     let job = withEditionDefaults
+    guard !runsInOrder else { return steps.inListedOrder }
     return job.steps.withImpliedNeeds { step in
       step.needs.isEmpty || job.cleanupScope == .run && step.when == .failure && !step.undoesNothing
     }

@@ -53,8 +53,6 @@ extension Job {
     }
   }
 
-  var needsMigration: Bool { !hasEdition || withoutRemovedKeys != self }
-
   var withoutRemovedKeys: Job {
     var job = self
     for field in FieldTable.removedKeys { field.copy(Job(), &job) }

@@ -18,6 +18,7 @@ struct StepCard: Hashable, Sendable {
     case launcherOptions = "launcher_options"
     case expectReboot = "expect_reboot"
     case keepBackground = "keep_background"
+    case stopOnError = "stop_on_error"
     /// The name of the stored step, if the user has renamed it.
     case renamedFrom = "renamed_from"
   }
@@ -53,7 +54,7 @@ struct StepCard: Hashable, Sendable {
       case .command: step.command
       // The default is spelled out, so that renaming the step does not change its job.
       case .job: step.runsJob ? step.jobName : ""
-      case .needs: step.needs.joined(separator: ", ")
+      case .needs: step.needsNothing ? Self.noNeeds : Self.text(ofNeeds: step.needs)
       case .when: step.isCleanup ? step.when.word : ""
       case .allowFailure: step.allowFailure ? "true" : ""
       case .forEach: step.forEach
@@ -77,6 +78,7 @@ struct StepCard: Hashable, Sendable {
         FormValues.text(of: Passwords.hiding(inVariables: stored.launcherOptions))
       case .expectReboot: step.expectReboot ? "true" : ""
       case .keepBackground: step.keepBackground ? "true" : ""
+      case .stopOnError: step.stopOnError?.description ?? ""
       case .renamedFrom: ""
       }
     }
@@ -90,16 +92,25 @@ struct StepCard: Hashable, Sendable {
   var storedName: String { self[self[.renamedFrom].isEmpty ? .name : .renamedFrom] }
   var hasHiddenText: Bool { texts.values.contains { $0.contains(Masker.marker) } }
 
+  static let noNeeds = "none"
+
+  /// A single step named `none` is written with a comma.
+  private static func text(ofNeeds names: [String]) -> String {
+    names.joined(separator: ", ") + (names == [noNeeds] ? "," : "")
+  }
+
   var needs: [String] {
     get {
-      self[.needs].split(maxSplits: Self.maxCount) { $0 == "," || $0.isWhitespace }.map(String.init)
+      (self[.needs] == Self.noNeeds ? "" : self[.needs])
+        .split(maxSplits: Self.maxCount) { $0 == "," || $0.isWhitespace }.map(String.init)
     }
-    set { self[.needs] = newValue.joined(separator: ", ") }
+    set { self[.needs] = Self.text(ofNeeds: newValue) }
   }
 
   /// The fields that the graph shows, which cannot be invalid.
   var outline: FlowStep {
     var step = FlowStep(name: self[.name], job: self[.job], needs: needs)
+    step.needsNothing = self[.needs] == Self.noNeeds
     step.command = runsJob ? "" : self[.command].isEmpty ? " " : self[.command]
     step.when = FlowStep.When(protoName: self[.when]) ?? .unspecified
     (step.allowFailure, step.forEach) = (!self[.allowFailure].isEmpty, self[.forEach])
@@ -125,6 +136,7 @@ struct StepCard: Hashable, Sendable {
       throw .field(path(.command), .fieldInvalid, "enter a command, or choose to run a job")
     }
     (step.name, step.needs, step.allowFailure) = (outline.name, needs, outline.allowFailure)
+    step.needsNothing = outline.needsNothing
     if isChanged(.name, .runs, .job) {
       step.job = runsJob && self[.job] != step.name ? self[.job] : ""
     }
@@ -162,6 +174,7 @@ struct StepCard: Hashable, Sendable {
     (step.user, step.launcher) = (self[.user], self[.launcher])
     step.expectReboot = !self[.expectReboot].isEmpty
     step.keepBackground = !self[.keepBackground].isEmpty
+    step.stopOnError = Bool(self[.stopOnError])
     step.environment = try pairs(.environment, step.environment, index)
     step.launcherOptions = try pairs(.launcherOptions, step.launcherOptions, index)
     let words = self[.secrets].split(whereSeparator: \.isWhitespace)

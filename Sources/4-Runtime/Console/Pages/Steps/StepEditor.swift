@@ -13,7 +13,10 @@ struct StepEditor {
     ("Inputs, workspace and reruns", [.inputs, .repeatOnChange, .shareWorkspace]),
     (
       "User, environment, launcher and reboot",
-      [.expectReboot, .keepBackground, .user, .launcher, .environment, .launcherOptions, .secrets]
+      [
+        .stopOnError, .expectReboot, .keepBackground, .user, .launcher, .environment,
+        .launcherOptions, .secrets,
+      ]
     ),
   ]
 
@@ -153,7 +156,10 @@ struct StepEditor {
     case .runs: return make("Runs", .choice([("command", "A command"), ("", "Another job")]))
     case .command: return make("Step command", .lines(2))
     case .job: return make("Job", .text, "The job with the step's name")
-    case .needs: return make("Depends on", .text, "Step names, separated by commas")
+    case .needs:
+      return make(
+        "Depends on", .text, "Step names, or none",
+        hint: "If this is empty in all steps, they run in the listed order.")
     case .when:
       return make(
         "When to run",
@@ -204,6 +210,8 @@ struct StepEditor {
       return make("Step launcher options", .lines(2), hint: "One KEY=VALUE per line.")
     case .expectReboot: return make("This step reboots its host", .checkbox)
     case .keepBackground: return make("Keep this step's background processes", .checkbox)
+    case .stopOnError:
+      return choice("Stop at the first failure", unset: "the job's setting", yes: "Yes", no: "No")
     case .renamedFrom: return .hidden(name)
     }
   }

@@ -92,7 +92,7 @@ enum StepInput {
     for other in cards.indices where !cards[other].needs.contains(first[.name]) {
       cards[other].needs.replace([second[.name]], with: [first[.name]])
     }
-    cards[index].needs = first.needs
+    cards[index][.needs] = first[.needs]
     cards[index + 1].needs = [second[.name]]
   }
 
@@ -100,7 +100,10 @@ enum StepInput {
     switch action {
     case .add where cards.count < StepCard.maxCount:
       var card = StepCard.blank
-      if let previous = cards.lastIndex(where: { $0[.when].isEmpty }) {
+      // A single dependency would end the listed order of all other steps.
+      if cards.map(\.outline).statesNeeds,
+        let previous = cards.lastIndex(where: { $0[.when].isEmpty })
+      {
         // A dependency needs a name, and follows it when the user changes that name.
         var number = previous + 1
         while cards.contains(where: { $0[.name] == "step-\(number)" }) { number += 1 }

@@ -9,7 +9,10 @@ enum StepsSection {
       "steps",
       ["Step", .init("Runs", .wide), .init("Depends on", .named), .init("Options", .named)])
     var boxes: [FlowGraph.Box] = []
-    for step in job.steps.withImpliedNeeds.map(\.withoutPasswords) {
+    let steps =
+      job.runsInOrder ? job.steps.inListedOrder : job.steps.withImpliedNeeds(for: \.needs.isEmpty)
+    for var step in steps.map(\.withoutPasswords) {
+      if job.runsInOrder { step.needs = step.needs.suffix(1) }
       let work: HTML =
         step.runsJob
         ? "Job \(HTML.link(step.jobName, .job(step.jobName)))"
@@ -48,6 +51,7 @@ enum StepsSection {
       step.user.isEmpty ? nil : "as \(HTML.code(step.user))", .labels(step.environment),
       HTML(step.secrets.map { "secret \(HTML.code($0.text))" }, separator: ", "),
       step.launcher.isEmpty ? nil : "via \(step.launcher)", .labels(step.launcherOptions),
+      step.stopOnError.map { $0 ? "stops at a failure" : "continues after a failure" },
       step.expectReboot ? "reboots its host" : nil,
       step.keepBackground ? "keeps its background processes" : nil)
     return HTML(

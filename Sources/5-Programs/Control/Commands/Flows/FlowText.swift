@@ -17,10 +17,12 @@ enum FlowText {
       // A cancelled run starts no further host, even while its cleanup steps keep it open.
       if node.depth == 1 { isDropped = isCancelled && node.wave > 0 && node.phase == .planned }
       let execution = node.execution ?? Execution()
+      // In the listed order, a step needs all earlier ones.
+      let needs = node.needs.count > 4 ? ["…"] + node.needs.suffix(2) : node.needs
       let place =
         node.wave > 0
         ? node.canary ? "canary" : "wave \(node.wave)"
-        : node.needs.isEmpty ? "" : "after " + node.needs.joined(separator: ",")
+        : needs.isEmpty ? "" : "after " + needs.joined(separator: ",")
       let order = ([place].filter { !$0.isEmpty } + node.conditions).joined(separator: ", ")
       table.add([
         String(repeating: "  ", count: Int(node.depth)) + node.title

@@ -4,9 +4,10 @@ internal import Messages
 enum StepFlags {
   static let help =
     """
-    A step of a flow. For example, 'ship=deploy:test' is a step named ship that runs the job deploy \
-    after the step test, and 'stop:drain -- systemctl stop app' runs a command of its own ('-- @FILE' \
-    reads it from a file). A JSON payload and these options can follow the name, after a space: \
+    A step of a flow. Steps run in the listed order, unless one of them names its needs. For example, \
+    'stop -- systemctl stop app' runs a command of its own ('-- @FILE' reads it from a file), and \
+    'ship=deploy:test' is a step named ship that runs the job deploy, and needs only the step test. A \
+    JSON payload and these options can follow the name, after a space: \
     \(FlowStep.optionForms). Can be repeated.
     """
 
