@@ -70,6 +70,12 @@ extension Job {
       add("timeouts.attempt", if: timeout > .zero && timeout != shown.timeout, why)
       add("timeouts.progress", if: timeouts?.progress ?? .zero > .zero, why)
     }
+    add(
+      "resources", if: setsLimitsOnLauncher,
+      """
+      the limits would apply to the launcher, and not to the command that it starts; remove them, and \
+      use the launcher's options, such as memory and cpus, or ulimit in the command
+      """)
     let hasCleanup = steps.contains(where: \.isCleanup)
     // Apply rejects a job with more steps.
     for (index, step) in steps.prefix(100).enumerated() {

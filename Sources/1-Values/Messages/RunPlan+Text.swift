@@ -31,7 +31,11 @@ extension Target {
     if wave > 0 { words.append("in waves of \(wave)") }
     if wavePercent > 0 { words.append("in waves of \(wavePercent)%") }
     if let wavePause { words.append("\(wavePause.exactText) between waves") }
-    if stopAfter > 0 { words.append("stopping after \(counted(stopAfter, "failure"))") }
+    if stopAfter > 0 {
+      words.append(
+        neverStops
+          ? "continuing through failures" : "stopping after \(counted(stopAfter, "failure"))")
+    }
     if let waitForHost { words.append("waiting \(waitForHost.exactText) for an offline host") }
     if let seenWithin { words.append("including hosts seen within \(seenWithin.exactText)") }
     return words.joined(separator: ", ")

@@ -27,6 +27,10 @@ public enum WorkerFeature: String, Hashable, Sendable, CaseIterable {
   case cpu
   case scratch
 
+  /// Only a worker that supervises its attempts can limit their scratch space. It enforces all other
+  /// limits too, if only by sampling.
+  public static let allLimits = scratch
+
   /// Entries that restrict a worker, and that no job requires.
   public static let (launchersOnly, leaving) = ("launchers-only", "leaving")
 }

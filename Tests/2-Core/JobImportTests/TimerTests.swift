@@ -12,7 +12,7 @@ struct TimerTests {
       [
         "lib/db-dump@.timer": "[Timer]\nOnBootSec=1\nPersistent=yes\nRandomizedDelaySec=1h 30min",
         "etc/db-dump@a-b.timer.d/a.conf": "[Timer]\nOnCalendar=\nOnCalendar=2:30 Asia/Tokyo",
-        "lib/db-dump@.service": "[Service]\nExecStart=/old\nPrivateTmp=yes\n[Unit]\nUser=wrong",
+        "lib/db-dump@.service": "[Service]\nExecStart=/old\nCPUWeight=10\n[Unit]\nUser=wrong",
         "lib/db-dump@.service.d/1.conf": "[Service]\nUser=hidden",
         "etc/db-dump@.service.d/1.conf": "[Service]\nExecStart=\nExecStart=/new %i \\\n# a\n %I",
         "lib/db-.service.d/2.conf": "[Service]\nType=oneshot\nTimeoutSec=90\nMemoryMax=1.5G",
@@ -23,7 +23,7 @@ struct TimerTests {
     #expect(job.timeouts?.attempt == .seconds(90) && job.timeouts?.startWithin == nil)
     #expect(job.resources?.memoryBytes == 1_610_612_736)
     #expect(result.jobs[0].schedules.map(\.jitter) == [.minutes(90)])
-    #expect(result.says("PrivateTmp=, [Unit] User="))
+    #expect(result.says("CPUWeight=, [Unit] User="))
   }
 
   @Test func aSimpleServiceGetsAsLongToStopAsUnderSystemd() throws {
@@ -64,7 +64,11 @@ struct TimerTests {
       "RuntimeDirectory=a/../..", "StateDirectory=/a", "CacheDirectory=a:b", "EnvironmentFile=/a*",
       "ExecStart=/a ${CACHE_DIRECTORY}/", "ExecStart=sh -c 'a $$CREDENTIALS_DIRECTORY/b'",
       "ExecStartPre=/a $EXIT_STATUS", "ExecStop=kill $MAINPID", "ExecStart=/a ${b%.c}",
-      "ExecStart=|a", "ExecStopPost=/b\nType=forking", "PrivateTmp=yes\nExecStart=rm -r /tmp/a",
+      "ExecStart=|a", "ExecStopPost=/b\nType=forking", "PrivateTmp=yes", "ProtectSystem=strict",
+      "NoNewPrivileges=true", "CapabilityBoundingSet=", "RestrictAddressFamilies=none",
+      "LimitCORE=0",
+      "MemorySwapMax=0", "MemoryHigh=1G", "MemoryMax=50%", "LimitFSIZE=0",
+      "DynamicUser=yes\nUser=ada",
       "[Unit]OnFailure=b.service", "[Unit]FailureAction=reboot", "[Unit]ConditionMemory=>1G",
       "[Unit]AssertSecurity=selinux", "[Unit]ConditionNew=1", "[Unit]Conflicts=b.service",
       "[Unit]Wants=b.service", "[Unit]ConditionPathExists=a", "[Unit]ConditionCapability=CAP_NEW",
@@ -83,6 +87,9 @@ struct TimerTests {
       "RemainAfterExit=no", "BindPaths=/a\nBindPaths=", "[Unit]\nFailureAction=none",
       "[Unit]\nConditionMemory=>1G\nConditionPathExists=", "[Unit]\nWants=network-online.target",
       "[Unit]\nRequires=a.timer\nConflicts=shutdown.target", "X-Note=a", "User=0\nGroup=root",
+      "ProtectSystem=no", "ProtectHome=yes\nProtectHome=", "ProtectProc=default",
+      "LimitAS=infinity",
+      "MemoryMax=infinity", "CapabilityBoundingSet=\nCapabilityBoundingSet=~", "ReadWritePaths=/a",
     ] as [String])
   func aSettingThatIsOffChangesNothing(lines: String) throws {
     let result = try Import(service: "ExecStart=/a\n" + lines)

@@ -446,12 +446,12 @@ import Units
     #expect(job?.warnings.joined().contains("no boot ID") == boot.isEmpty)
   }
 
-  @Test(arguments: ["", "role = web"], [false, true])
-  mutating func resourceLimitsWarnIfAnAddedHostIgnoresThem(selector: String, isLimited: Bool) throws
-  {
-    try run(on: selector) { if isLimited { $0.resources = ResourceLimits(memoryBytes: 1 << 30) } }
-    let job = node.query(.getJob, GetJobRequest(job: "a")).message(Job.self)
-    #expect(job?.warnings.joined().contains("do not limit") == (isLimited && !selector.isEmpty))
+  @Test(arguments: [false, true])
+  mutating func resourceLimitsKeepAJobOffAnAddedHost(isLimited: Bool) throws {
+    let id = try run { if isLimited { $0.resources = ResourceLimits(memoryBytes: 1 << 30) } }
+    #expect(node.startAll().isEmpty == isLimited)
+    let reason = node.storedExecution(id.text).waiting?.detail ?? ""
+    #expect(reason.contains("cannot enforce resource limits") == isLimited, "\(reason)")
   }
 
   @Test(arguments: ["", "role = web"])

@@ -123,7 +123,7 @@ import Units
   @Test func listenerIsDebounced() throws {
     var node = SingleNode()
     _ = node.session()
-    let rule = #""deduplication":{"conflict":"debounce","window":"5s"}"#
+    let rule = #""deduplication":{"conflict":"debounce","window":"5s","key":"all"}"#
     #expect(!node.listen(rule + #","coalesce":true"#).isSuccess)
     #expect(node.listen(rule).isSuccess)
     for value in 1...3 { try node.changeVM(#"{"v":"\#(value)"}"#) }
@@ -149,7 +149,8 @@ import Units
     var node = SingleNode()
     _ = node.job("a")
     let cases: [(Deduplication, String)] = [
-      (.init(conflict: .after), "dedup_key"), (.init(keyPointer: "k"), "deduplication.key_pointer"),
+      (.init(keyPointer: "/k", key: "all"), "deduplication.key"),
+      (.init(keyPointer: "k"), "deduplication.key_pointer"),
       (.init(conflict: .throttle, keyPointer: "/k"), "deduplication.window"),
       (.init(keyPointer: "/k", window: .seconds(1)), "deduplication.window"),
       (.init(conflict: .debounce, keyPointer: "/k", window: .hours(800)), "deduplication.window"),

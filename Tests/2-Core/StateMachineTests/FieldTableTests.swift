@@ -68,7 +68,7 @@ import Units
     full.target = Target(
       mode: .all, count: 1, wave: 1, wavePause: .zero, stopAfter: 1, waitForHost: .zero,
       seenWithin: .zero, wavePercent: 1, canary: 1)
-    full.deduplication = Deduplication(conflict: .keep, keyPointer: "/", window: .zero)
+    full.deduplication = Deduplication(conflict: .keep, keyPointer: "/", window: .zero, key: "k")
     full.approval = Approval(by: .admin, notSelf: true, expiresAfter: .zero)
     full.approval?.approvers = ["a"]
     full.approval?.notEditor = true

@@ -29,6 +29,16 @@ import Units
     return answer.code == .ok ? "" : String(answer.text.prefix { $0 != ":" })
   }
 
+  @Test func limitsDoNotReachTheCommandOfALauncher() {
+    let limits = ResourceLimits(openFiles: 9)
+    let step = FlowStep(name: "s", command: "true", launcher: "podman")
+    #expect(idle(Job(resources: limits, command: "true")) == [])
+    #expect(idle(Job(resources: limits, command: "true", launcher: "ssh")) == ["resources"])
+    #expect(idle(Job(resources: limits)) { $0.steps = [step] } == ["resources"])
+    #expect(
+      idle(Job(resources: ResourceLimits(strict: true), command: "true", launcher: "ssh")) == [])
+  }
+
   @Test func eachKindOfJobHasItsOwnFields() throws {
     func setAll(_ job: inout Job) {
       (job.shell, job.input, job.timeouts) = ("/bin/bash", "text", Timeouts(maxOverrun: .zero))

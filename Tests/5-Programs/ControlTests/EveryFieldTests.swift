@@ -142,7 +142,8 @@ import Units
       }
       try expect(leaf, in: sent)
     }
-    for leaf in EveryField.leaves(of: EnqueueRequest.self) {
+    // For a run, --dedup-key sets dedup_key, which has the same effect as a constant key.
+    for leaf in EveryField.leaves(of: EnqueueRequest.self) where leaf.path != "deduplication.key" {
       guard case .enqueue(let sent) = try await request(leaf, ["--dedup-key", "k"]) else {
         Issue.record("a manual run would lose the key")
         continue

@@ -37,15 +37,12 @@ extension ServiceScript {
     user = named == "0" ? "root" : named ?? owner ?? "root"
     let directories = Self.directoryKinds.map { $0.0 + "Directory" }.filter { unit.peek($0) != nil }
     if unit.peek("DynamicUser").flatMap(UnitValue.boolean) == true {
-      guard named != nil, directories.isEmpty else {
-        throw unit.refusal(
-          "DynamicUser",
-          """
-          a job cannot create a user and would run as root instead; replace this setting with \
-          User= and an existing account
-          """
-        )
-      }
+      throw unit.refusal(
+        "DynamicUser",
+        """
+        a job cannot create a user and could run as root instead; replace this setting with User= and \
+        an existing account
+        """)
     }
     let group = try unit.value("Group").map(specifiers.literal)
     let others = try unit.list("SupplementaryGroups").flatMap(\.words).map(specifiers.literal)

@@ -107,8 +107,6 @@ struct ServiceScript {
       job.timeouts?.killGrace = .seconds(stopLimit)
       job.successExitCodes = accepted.codes
     }
-    // The script checks its own commands, and must go on after a failure to run the cleanup.
-    if job.hasShellLines { job.stopOnError = false }
   }
 
   /// Whether the job sees the host's files as the service manager did.
@@ -151,23 +149,10 @@ struct ServiceScript {
         in the foreground
         """)
     }
-    let paths = commands.map(\.text) + variables.values + [unit.peek("WorkingDirectory") ?? ""]
-    if let value = unit.peek("PrivateTmp"), UnitValue.boolean(value) != false,
-      paths.contains(where: Self.namesTemporaryDirectory)
-    {
-      throw unit.refusal(
-        "PrivateTmp", "the service uses /tmp or /var/tmp, which a job would share with the host")
-    }
     let isTimed = unit.peek("TimeoutStartSec") ?? unit.peek("TimeoutSec")
     if type == "oneshot", isTimed != nil, commands.count(where: { !$0.isStop }) > 1 {
       notes.append(
         "TimeoutStartSec= limits the total time of all commands, not each command separately")
-    }
-  }
-
-  private static func namesTemporaryDirectory(_ text: String) -> Bool {
-    text.split { !$0.isLetter && !$0.isNumber && !"/%._".contains($0) }.contains { path in
-      ["/tmp", "/var/tmp", "%T", "%V"].contains { path == $0 || path.hasPrefix($0 + "/") }
     }
   }
 

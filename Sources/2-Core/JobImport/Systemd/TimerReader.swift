@@ -175,10 +175,10 @@ private struct TimerReader {
     let attempt = try Self.duration(timeout).map { $0 + .seconds(bootDelay ?? 0) }
     job.timeouts?.attempt = attempt
     var limits = ResourceLimits()
-    limits.memoryBytes = limit("MemoryLimit", "MemoryMax")
-    limits.fileBytes = limit("LimitFSIZE")
-    limits.processes = UInt32(min(limit("TasksMax"), 1_000_000))
-    limits.openFiles = UInt32(min(limit("LimitNOFILE"), 1_000_000))
+    limits.memoryBytes = try limit("MemoryLimit", "MemoryMax")
+    limits.fileBytes = try limit("LimitFSIZE")
+    limits.processes = UInt32(min(try limit("TasksMax"), 1_000_000))
+    limits.openFiles = UInt32(min(try limit("LimitNOFILE"), 1_000_000))
     limits.cpuTime = try Self.duration(service.value("LimitCPU")?.parts(":")[0])
     if let quota = service.value("CPUQuota") {
       guard quota.hasSuffix("%"), let percent = Double(quota.dropLast()),
@@ -193,11 +193,13 @@ private struct TimerReader {
   }
 
   /// Returns the soft limit of `soft:hard`, or 0 if there is no limit.
-  private mutating func limit(_ keys: String...) -> UInt64 {
-    guard let (key, value) = service.list(of: keys).last else { return 0 }
-    if let size = UnitValue.size(value.parts(":")[0]) { return UInt64(size) }
-    notes.append("ignoring the \(key)= value \(value.cited); use an absolute number")
-    return 0
+  private mutating func limit(_ keys: String...) throws -> UInt64 {
+    guard let (key, value) = service.list(of: keys).last, value.parts(":")[0] != "infinity" else {
+      return 0
+    }
+    if let size = UnitValue.size(value.parts(":")[0]), size > 0 { return UInt64(size) }
+    throw service.refusal(
+      key, "a job cannot enforce \(value.cited); use an absolute number above 0")
   }
 
   /// Returns nil for a missing value, 0 and `infinity`.

@@ -82,7 +82,8 @@ struct UnitFile {
   /// section, as in `[Unit] User`.
   var unread: [(key: String, value: String)] {
     settings.keys.filter { !read.contains($0) }.sorted().compactMap { key in
-      peek(key).map { (key, $0) }
+      // An empty bounding set drops all capabilities. Any other empty value resets its setting.
+      (peek(key) ?? (key == "CapabilityBoundingSet" ? "" : nil)).map { (key, $0) }
     }
   }
 

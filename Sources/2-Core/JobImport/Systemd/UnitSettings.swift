@@ -8,9 +8,11 @@ enum UnitSettings {
     case reproduced
     /// The setting has no effect on a run.
     case silent
-    /// The setting only orders, restricts, tunes or logs a run, so the job runs without it after a
-    /// warning.
+    /// The setting only orders, tunes or logs a run, so the job runs without it after a warning.
     case ignored
+    /// The setting protects the host or limits the run, which a job cannot do, so the unit is rejected
+    /// unless the setting has one of the values that turn it off.
+    case unenforced(off: [String])
     /// The setting changes what runs, so the unit is rejected unless the setting is turned off.
     case refused(String)
   }
@@ -76,35 +78,50 @@ enum UnitSettings {
     ),
     // The settings of systemd's sandbox.
     (
-      .ignored,
+      .unenforced(off: "0 no n false f off default all auto ~".words),
       """
-      DynamicUser RemoveIPC SecureBits CapabilityBoundingSet NoNewPrivileges KeyringMode ProtectProc
-      ProcSubset SystemCallFilter SystemCallArchitectures SystemCallErrorNumber SystemCallLog
+      DynamicUser SecureBits CapabilityBoundingSet NoNewPrivileges ProtectProc
+      ProcSubset SystemCallFilter SystemCallArchitectures
       MemoryDenyWriteExecute RestrictNamespaces RestrictRealtime RestrictSUIDSGID RestrictFileSystems
-      RestrictAddressFamilies RestrictNetworkInterfaces LockPersonality ReadWritePaths ReadOnlyPaths
-      InaccessiblePaths ReadWriteDirectories ReadOnlyDirectories InaccessibleDirectories ExecPaths
+      RestrictAddressFamilies RestrictNetworkInterfaces LockPersonality ReadOnlyPaths
+      InaccessiblePaths ReadOnlyDirectories InaccessibleDirectories
       NoExecPaths PrivateTmp PrivateDevices PrivateNetwork PrivateUsers PrivateMounts PrivateIPC
       PrivatePIDs ProtectKernelTunables ProtectKernelModules ProtectKernelLogs ProtectClock
-      ProtectControlGroups ProtectSystem ProtectHome ProtectHostname MountFlags MountAPIVFS
-      SELinuxContext AppArmorProfile SmackProcessLabel DeviceAllow DevicePolicy IPAddressAllow
-      IPAddressDeny IPIngressFilterPath IPEgressFilterPath BPFProgram SocketBindAllow SocketBindDeny
+      ProtectControlGroups ProtectSystem ProtectHome ProtectHostname
+      SELinuxContext AppArmorProfile SmackProcessLabel DeviceAllow DevicePolicy
+      IPAddressDeny IPIngressFilterPath IPEgressFilterPath BPFProgram SocketBindDeny
       """
     ),
-    // Priorities, accounting and limits.
+    (
+      .unenforced(off: ["infinity", "infinity:infinity"]),
+      """
+      LimitDATA LimitSTACK LimitCORE LimitAS LimitNPROC LimitRTTIME MemoryHigh MemorySwapMax CPUAffinity
+      AllowedCPUs AllowedMemoryNodes IOReadBandwidthMax IOWriteBandwidthMax IOReadIOPSMax IOWriteIOPSMax
+      BlockIOReadBandwidth BlockIOWriteBandwidth
+      """
+    ),
+    // The exceptions from the sandbox, and its details.
+    (
+      .ignored,
+      """
+      RemoveIPC KeyringMode SystemCallErrorNumber SystemCallLog ReadWritePaths ReadWriteDirectories
+      ExecPaths MountFlags MountAPIVFS IPAddressAllow SocketBindAllow
+      """
+    ),
+    // Priorities and accounting.
     (
       .ignored,
       """
       OOMPolicy OOMScoreAdjust CoredumpFilter CoredumpReceive CPUSchedulingPolicy CPUSchedulingPriority
-      CPUSchedulingResetOnFork CPUAffinity NUMAPolicy NUMAMask TimerSlackNSec LimitDATA LimitSTACK
-      LimitCORE LimitRSS LimitAS LimitNPROC LimitMEMLOCK LimitLOCKS LimitSIGPENDING LimitMSGQUEUE
-      LimitNICE LimitRTPRIO LimitRTTIME Slice AllowedCPUs StartupAllowedCPUs AllowedMemoryNodes
+      CPUSchedulingResetOnFork NUMAPolicy NUMAMask TimerSlackNSec LimitRSS LimitMEMLOCK LimitLOCKS
+      LimitSIGPENDING LimitMSGQUEUE LimitNICE LimitRTPRIO Slice StartupAllowedCPUs
       StartupAllowedMemoryNodes CPUAccounting CPUWeight StartupCPUWeight CPUShares StartupCPUShares
       CPUQuotaPeriodSec MemoryAccounting MemoryMin DefaultMemoryMin DefaultMemoryLow MemoryLow
-      MemoryHigh MemorySwapMax MemoryZSwapMax MemoryZSwapWriteback MemoryKSM MemoryPressureWatch
+      MemoryZSwapMax MemoryZSwapWriteback MemoryKSM MemoryPressureWatch
       MemoryPressureThresholdSec IOAccounting IOWeight StartupIOWeight IODeviceWeight
-      IOReadBandwidthMax IOWriteBandwidthMax IOReadIOPSMax IOWriteIOPSMax IODeviceLatencyTargetSec
-      BlockIOAccounting BlockIOWeight StartupBlockIOWeight BlockIODeviceWeight BlockIOReadBandwidth
-      BlockIOWriteBandwidth TasksAccounting DisableControllers IPAccounting ManagedOOMSwap
+      IODeviceLatencyTargetSec
+      BlockIOAccounting BlockIOWeight StartupBlockIOWeight BlockIODeviceWeight
+      TasksAccounting DisableControllers IPAccounting ManagedOOMSwap
       ManagedOOMMemoryPressure ManagedOOMMemoryPressureLimit ManagedOOMPreference
       """
     ),
@@ -181,14 +198,15 @@ enum UnitSettings {
 
   /// Returns a warning that lists the unread settings, or nil if there are none.
   ///
-  /// - Throws: if any of them changes what runs.
+  /// - Throws: if any of them changes what runs, or restricts it.
   static func warning(of unit: UnitFile) throws(Unimportable) -> String? {
-    var (ignored, refusals) = ([String](), [String]())
+    var (ignored, unenforced, refusals) = ([String](), [String](), [String]())
     for (key, value) in unit.unread {
       let isMisplaced = key.hasPrefix("[") || key.hasPrefix(" ")
       switch isMisplaced ? .ignored : treatment(of: key) {
       case .silent: break
       case .reproduced, .ignored: ignored.append(key + "=")
+      case .unenforced(let off): if !off.contains(value.lowercased()) { unenforced.append(key) }
       case .refused(let reason):
         if value == "none" || UnitValue.boolean(value) == false { continue }
         // A setting in a timer's [Unit] section applies to the timer, not to its runs.
@@ -201,6 +219,13 @@ enum UnitSettings {
         refusals.append(
           unit.refusal(String(key.prefix(60)), "unknown setting; correct or remove it").reason)
       }
+    }
+    if !unenforced.isEmpty {
+      let reason = """
+        a job cannot enforce this protection or limit. To run without it, turn it off in a drop-in \
+        file or remove it from a copy of the unit, and consider the job's --isolation sandbox
+        """
+      refusals.insert(unit.refusal(unenforced.joined(separator: "=, "), reason).reason, at: 0)
     }
     guard refusals.isEmpty else { throw Unimportable(refusals.prefix(10).joined(separator: ". ")) }
     guard !ignored.isEmpty else { return nil }

@@ -174,7 +174,8 @@ enum IgnoredFields {
     )
   }
 
-  /// Checks enqueue requests one by one. Whether a rule for duplicates has a key depends on the job.
+  /// Checks enqueue requests one by one. Up to machine version 12, whether a rule for duplicates has a
+  /// key depends on the job.
   struct Enqueues {
     /// For each job, the path of the first request that relies on the job for its key.
     private var keyless: [(job: String, prefix: String)] = []
@@ -194,6 +195,7 @@ enum IgnoredFields {
     var check: Check? {
       guard !keyless.isEmpty else { return nil }
       return { [keyless] machine in
+        guard !machine.version.follows(.payloadKeys) else { return nil }
         for (name, prefix) in keyless {
           guard let job = machine.writtenJob(name), job.deduplication == nil else { continue }
           let why = "neither the request nor the job has a deduplication key; set dedup_key"

@@ -23,13 +23,6 @@ extension Job {
       warnings.append(
         Warning(.fieldWithoutEffect, about: path, message: "\(path) has no effect: \(why)"))
     }
-    if !launcher.isEmpty, (resources ?? ResourceLimits()) != ResourceLimits() {
-      let text = """
-        resources limit only the launcher's own processes on the worker's host: to limit the \
-        command, use the launcher's options
-        """
-      warnings.append(Warning(.fieldWithoutEffect, about: "resources", message: text))
-    }
     warnings += targetWarnings + stepWarnings + optionWarnings(launcherOptions, of: launcher)
     warnings += steps.flatMap { optionWarnings($0.launcherOptions, of: $0.launcher) }
     for step in steps.withImpliedNeeds where step.when == .failure && step.needs.isEmpty {

@@ -53,7 +53,7 @@ enum ScheduleOptions: FlagTable {
       """),
     FlagRow(
       "overlap", "overlap",
-      "What to do if the previous run has not finished at a scheduled time. Default: skip."),
+      "What to do during the previous run, or another run with the same values. Default: skip."),
     FlagRow(
       "buffer_limit", "buffer-limit",
       "With '--overlap buffer-all': the maximum number of runs that wait for their turn. Default: 1000."

@@ -214,6 +214,13 @@ struct GraphModel {
       expected += [.expired, .failed]
     }
     require(expected.contains(state), flow, "is \(state) instead of \(expected)")
+    if flow.kind == .hosts, flow.job.target?.stopAfter == 0,
+      let failed = flow.parts.filter({ $0.isFailure && !$0.node.kept }).map(\.node.wave).min()
+    {
+      require(
+        !flow.parts.contains { $0.node.wave > failed && $0.isCreated && !$0.node.kept }, flow,
+        "has begun a wave after a failure")
+    }
     let hosts = Set(
       inner.filter { $0.isWork && !$0.node.kept && $0.hostOwner === flow }.compactMap(\.work?.host))
     require(

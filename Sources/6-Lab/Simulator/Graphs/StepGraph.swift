@@ -99,7 +99,9 @@ struct StepGraph {
     let isFlow = isTop || outer.depth < 3 && random.happens(600)
     if isTop || !outer.isPlaced && random.happens(300) {
       job.placement = Placement(required: isTop || random.happens(500) ? "role = web" : "role = lb")
-      if random.happens(isTop ? 80 : 400) { job.target = Target(mode: .all, wave: 2) }
+      // An earlier graph must do the same after the raise, from which waves stop by default.
+      let target = Target(mode: .all, wave: 2, stopAfter: isNew && outer.depth != 2 ? 0 : 10_000)
+      if random.happens(isTop ? 80 : 400) { job.target = target }
     }
     if job.target != nil { (context.isPlaced, context.hasLimits) = (true, false) }
     let mayHaveWorkspace = isTop || job.placement == nil || isFlow && isNew

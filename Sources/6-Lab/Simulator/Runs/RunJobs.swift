@@ -47,7 +47,7 @@ struct RunJobs {
     case Self.rollout: job.steps = steps(running: [Self.task, Self.gate, Self.inner])
     default: job.command = "\(name) \(revision)"
     }
-    if name == Self.fleet || name == Self.rollout { job.target = target() }
+    if name == Self.fleet || name == Self.rollout { job.target = target(at: version) }
     if name == Self.gate || name != Self.task && random.happens(250) {
       job.approval = Approval(
         by: .operator, notSelf: true, expiresAfter: random.happens(200) ? .seconds(1) : nil)
@@ -91,13 +91,13 @@ struct RunJobs {
     let hasTask = !mayOmitTask || random.happens(850)
     rollout.steps = Self.statingUndoes(
       steps(running: hasTask ? [Self.moduleTask] : []), at: version)
-    rollout.target = target()
+    rollout.target = target(at: version)
     if random.happens(400) { task.approval = Approval(by: .operator, notSelf: true) }
     if random.happens(400) { rollout.approval = Approval(by: .operator, notSelf: true) }
     return hasTask ? [task, rollout] : [rollout]
   }
 
-  private mutating func target() -> Target {
+  private mutating func target(at version: UInt32) -> Target {
     var target = Target(mode: .all, waitForHost: .seconds(1))
     if random.happens(700) {
       target.wave = UInt32(random.draw(1...2))
@@ -105,7 +105,10 @@ struct RunJobs {
       target.wavePercent = 50
     }
     if random.happens(250) { target.canary = 1 }
-    if random.happens(250) { target.stopAfter = 1 }
+    // Both behaviours occur under each machine version, and one of them is its default.
+    let (stop, neverStop): (UInt32, UInt32) =
+      version.follows(.wavesStopByDefault) ? (0, 10_000) : (1, 0)
+    target.stopAfter = random.happens(250) ? stop : neverStop
     if random.happens(250) { target.wavePause = .milliseconds(100) }
     return target
   }

@@ -34,6 +34,8 @@ struct Run {
   /// Who must not approve the run or its parts: its creator, and whoever replaced its payload last.
   var requesters: [String]
   var isRequeued = false
+  /// Whether the run was created under a machine version whose waves stop by default.
+  var stopsByDefault = false
   /// The names of the key and of the schedule that the run must not share with another run.
   var key: String?
   var schedule: String?
@@ -57,6 +59,7 @@ struct RunPart {
   var isRejected = false
   var isLive = true
   var hasCompleted = false
+  var hasFailed = false
   var hasStarted = false
 }
 

@@ -75,6 +75,16 @@ extension RunOracle {
     check(parent) { oracle, role, _ in
       let open = oracle.children(of: parent).count(where: oracle.isInProgress)
       if open > role.width { return "has \(open) parts in progress, but allows \(role.width)" }
+      if case .hosts(_, let target) = role {
+        let earlier = oracle.children(of: parent).dropLast()
+        let afterCanary = earlier.count - Int(target.canary)
+        let stops = target.stopAfter == 1 || target.stopAfter == 0 && run.stopsByDefault
+        if stops, afterCanary % role.width == 0,
+          earlier.contains(where: { oracle.parts[$0]?.hasFailed == true })
+        {
+          return "has begun a wave after a failure"
+        }
+      }
       guard case .steps(let job) = role else { return nil }
       return oracle.objection(toStart: id, among: job.steps, in: parent)
     }

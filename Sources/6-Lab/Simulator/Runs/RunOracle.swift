@@ -196,6 +196,7 @@ struct RunOracle {
     var run = Run(
       job: part.job, request: request, requesters: [request.principal].compactMap(\.self),
       isRequeued: source != .none, created: duringEntry.compactMap { $0.jobs[part.job] })
+    run.stopsByDefault = follower.machine.version.follows(.wavesStopByDefault)
     run.key = request.key.map { "the key \($0) of \(part.job)" }
     if record.schedule != .none, exclusiveJobs.contains(part.job) {
       run.schedule = "the schedule \(record.schedule) of \(part.job)"
@@ -217,6 +218,7 @@ struct RunOracle {
     parts[id]?.isLive = false
     parts[id]?.hasStarted = execution.attempt > 0
     parts[id]?.hasCompleted = execution.state == .completed
+    parts[id]?.hasFailed = execution.state == .failed || execution.state == .timeout
     if execution.endReason == "APPROVAL_EXPIRED" { parts[id]?.isRejected = true }
     live.removeAll { $0 == id }
     if runs[id] != nil {

@@ -15,8 +15,16 @@ extension FieldTable<Job> {
       "deduplication.key_pointer", \.deduplication.orEmpty.keyPointer, "deduplication/keyPointer",
       .text(max: IndexedLabelValidation.maxPointer), check: IndexedLabelValidation.check(pointer:_:)
     ),
-    dedupWindow,
+    dedupWindow, dedupKey,
   ]
+
+  private static var dedupKey: JobField {
+    var field = row(
+      "deduplication.key", \.deduplication.orEmpty.key, "deduplication/key",
+      .text(max: Deduplication.maxKey), since: .v13)
+    field.check = { job, field throws(Refusal) in try job.deduplication?.checkKey(field) }
+    return field
+  }
 
   private static var dedupWindow: JobField {
     var field = row(

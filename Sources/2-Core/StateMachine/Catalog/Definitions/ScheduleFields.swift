@@ -59,7 +59,8 @@ extension FieldTable<Schedule> {
       "overlap", \.overlap,
       manifest: .init(
         "overlap", .choice, "skip",
-        "What happens when a run is due while an earlier run of the schedule has not finished.")),
+        "What happens when a run is due during an earlier run, or another run with the same payload."
+      )),
     ScheduleField(
       "buffer_limit", \.bufferLimit,
       manifest: .init(

@@ -10,7 +10,7 @@ struct JobVersion: Sendable {
     didSet {
       labels = nil
       runtime = definition.runtime
-      let job = definition.message
+      let job = definition.messageWithLimits
       (requirements, runsAtBoot) = (Requirements.of(job), job.atBoot)
       (placement, movedTo, definedRequirements) = (job.placement.orEmpty, nil, requirements)
       (limits, parameters) = (JobLimits(job), job.parameters)
@@ -63,7 +63,7 @@ struct JobVersion: Sendable {
 
   private func requirements(under other: Placement) -> Requirements? {
     if other.hasSameBytes(as: placement) { return definedRequirements }
-    return Requirements.of(definition.message, under: other)
+    return Requirements.of(definition.messageWithLimits, under: other)
   }
 
   struct Destination: Hashable, Sendable {
@@ -460,5 +460,14 @@ struct JobTable: Sendable {
 
   func version(_ number: UInt64, of job: Int32) -> Int32? {
     jobs[Int(job)].versions.first { versions[Int($0)].number == number }
+  }
+}
+
+extension JobDefinition {
+  /// The earliest machine versions store the limits of a module's job outside its message.
+  fileprivate var messageWithLimits: Job {
+    var job = message
+    if job.resources == nil, limits != AttemptLimits() { job.resources = resourceLimits }
+    return job
   }
 }

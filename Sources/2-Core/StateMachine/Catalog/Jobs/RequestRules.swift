@@ -26,7 +26,7 @@ extension StateMachine {
     if let rule = rules.deduplication, new.dedupKey.isEmpty,
       new.origin == .requeue || new.origin == .backfill || new.origin == .listener
     {
-      new.dedupKey = new.key(under: rule, isShared: true)
+      new.dedupKey = new.key(under: rule, at: version)
     }
     if let rule = rules.approval, !new.options.isOwnPart {
       askForApproval(of: &live, under: rule, by: new.principal, and: new.otherRequesters, &output)

@@ -79,7 +79,9 @@ extension StateMachine {
 
   /// Whether the overlap policy would skip a run of the schedule that became due now.
   public func skipsForOverlap(schedule id: RecordID) -> Bool {
-    guard let index = schedules.index(of: id), let other = occupant(of: index) else { return false }
+    guard let index = schedules.index(of: id), let other = obstacle(toSchedule: index) else {
+      return false
+    }
     return schedules[index].overlap.behind(overlapRole(other.role, in: index)) == .skip
       && jobs.slot(of: schedules[index].job).map(isWatched(job:)) != true
   }

@@ -18,6 +18,11 @@ struct ScheduleTable: Sendable {
   /// The live executions of deleted schedules, so that waiting requeues still take turns. A schedule
   /// with only one may be missing.
   var orphans: [RecordID: [RecordID]] = [:]
+  /// The runs that have not ended or are still cleaning up, by their `LiveExecution.values`.
+  private(set) var runsByValues = PartitionedDictionary<Hash128, SortedDeque<RecordID>>()
+  /// For each job, at least those schedules that have buffered runs and no run of their own to wait for.
+  /// No result may depend on the additional ones, which differ after a restart.
+  var buffering: [RecordID: Set<RecordID>] = [:]
 
   private struct Name: PartitionKey {
     var job: RecordID
@@ -56,6 +61,24 @@ struct ScheduleTable: Sendable {
     if schedule.isSuspended { suspendedCount += 1 }
     if schedule.pausedUntil != .epoch { pauseEnds.insert(schedule.pausedUntil, schedule.id) }
     refresh(schedules.count - 1)
+    noteBuffer(of: schedules.count - 1)
+  }
+
+  mutating func noteBuffer(of index: Int) {
+    guard !schedules[index].buffered.isEmpty else { return }
+    buffering[schedules[index].job, default: []].insert(schedules[index].id)
+  }
+
+  @inline(never)
+  mutating func addRun(_ run: LiveExecution) {
+    if run.values != .zero { runsByValues[run.values, default: SortedDeque()].insert(run.id) }
+  }
+
+  @inline(never)
+  mutating func removeRun(_ run: LiveExecution) {
+    guard run.values != .zero else { return }
+    runsByValues[run.values, default: SortedDeque()].remove(run.id)
+    if runsByValues[run.values]?.isEmpty == true { runsByValues[run.values] = nil }
   }
 
   @inline(never)
@@ -85,6 +108,7 @@ struct ScheduleTable: Sendable {
   ///   schedules.
   mutating func removeAll(of job: RecordID, onProgress: (() -> Void)?) -> [ScheduleRemoval.Item] {
     var removed: [ScheduleRemoval.Item] = []
+    buffering[job] = nil
     schedules.removeAll(of: job) { schedule in
       if removed.count % 1_024 == 0 { onProgress?() }
       removed.append(ScheduleRemoval.Item(schedule))

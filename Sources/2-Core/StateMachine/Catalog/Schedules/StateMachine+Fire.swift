@@ -23,6 +23,10 @@ extension StateMachine {
     } else {
       guard command.through == command.due, command.count == 1 else { return .success([]) }
     }
+    // An edit may have given the schedule other values than those of the run that it waited for.
+    if version.follows(.overlapSeesOtherRuns), !schedules[index].buffered.isEmpty {
+      resumeBuffer(of: index, after: nil, &output)
+    }
     let previous = schedules[index].decided
     markDecided(command, index)
     if let excluded = command.excluded {
@@ -222,7 +226,8 @@ extension StateMachine {
     {
       return .alreadyRan
     }
-    let other = overlap == .allow ? nil : occupant(of: index)
+    let foreign = overlap == .allow ? nil : otherRun(beside: index, trigger: waiting.payload)
+    let other = overlap == .allow ? nil : occupant(of: index) ?? foreign
     let isBusy = other != nil || !schedules[index].buffered.isEmpty
     guard isBusy, overlap != .allow else { return start(index, waiting, as: role, &output) }
     // Before machine version 10, the buffer does not store who triggered a run, so that person could
@@ -251,10 +256,11 @@ extension StateMachine {
         return .bufferFull
       }
       schedules[index].buffered.append(waiting)
-    // The cleanup steps of an earlier run would undo the work of a run that started at once, and a
-    // requeue is never ended.
+    // The cleanup steps of an earlier run would undo the work of a run that started at once, and neither
+    // a requeue nor a run of another origin is ever ended.
     case .terminateOther
-    where !hasRequeue(index) && !schedules[index].live.contains(where: { owesCleanupByRules($0) }):
+    where foreign == nil && !hasRequeue(index)
+      && !schedules[index].live.contains(where: { owesCleanupByRules($0) }):
       endLive(index, .terminatedByOverlap, &output)
       return start(index, waiting, &output)
     case .cancelOther, .terminateOther:
@@ -366,10 +372,10 @@ extension StateMachine {
   ) {
     schedules[index].skipped += 1
     noteSkip(reason, count: times.count, of: index, &output)
-    let other = occupant(of: index)?.id
+    let other = obstacle(toSchedule: index)?.id
     if times.count > 0 {
-      let obstacle = reason == .overlap || reason == .bufferFull ? other : nil
-      recordSkip(times, reason, on: obstacle ?? .none, of: index, &output)
+      let cause = reason == .overlap || reason == .bufferFull ? other : nil
+      recordSkip(times, reason, on: cause ?? .none, of: index, &output)
     }
     guard entry.room >= StateMachine.recordsPerEvent else { return }
     var text = scheduleText(index, "")
@@ -396,12 +402,22 @@ extension StateMachine {
       return pauseSchedule(at: index, after: ended.id, state, &output)
     }
     guard !schedules[index].buffered.isEmpty, occupant(of: index) == nil else { return }
-    let waiting = schedules[index].buffered.removeFirst()
+    // The caller then lets the job's schedules take turns.
+    if version.follows(.overlapSeesOtherRuns) { return schedules.noteBuffer(of: index) }
+    startBuffered(index, as: role(following: ended, index), &output)
+  }
+
+  /// Returns the role of the first buffered run, which has waited for one of its schedule's own.
+  func role(following ended: LiveExecution, _ index: Int) -> ScheduleRole {
+    let due = schedules[index].buffered[0].due
     // Runs that take longer than the schedule's period would never catch up, so the schedule's own
     // policy applies again.
-    let isCatchingUp = ended.role == .delayed && time - ended.created < waiting.due - ended.due
-    let role: ScheduleRole =
-      overlapRole(ended.role, in: index) == .backfill || isCatchingUp ? .delayed : .own
+    let isCatchingUp = ended.role == .delayed && time - ended.created < due - ended.due
+    return overlapRole(ended.role, in: index) == .backfill || isCatchingUp ? .delayed : .own
+  }
+
+  mutating func startBuffered(_ index: Int, as role: ScheduleRole, _ output: inout ApplyOutput) {
+    let waiting = schedules[index].buffered.removeFirst()
     if let reason = start(index, waiting, as: role, &output) {
       skip(index, waiting.dueTimes, reason, &output)
       if version.follows(.bufferedRunsAreChecked) { skipBuffered(index, reason, &output) }

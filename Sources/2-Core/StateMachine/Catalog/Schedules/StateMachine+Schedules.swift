@@ -182,6 +182,7 @@ extension StateMachine {
 
   mutating func putSchedule(_ index: Int, _ output: inout ApplyOutput) {
     output.put(Keys.key(.schedule, schedules[index].id), schedules.record(at: index))
+    schedules.noteBuffer(of: index)
   }
 
   func scheduleKey(_ index: Int) -> String {

@@ -68,6 +68,11 @@ extension Rendering {
       "does not run commands as user '\(user)': allow that account with --allow-user"
     case .launcher(let name):
       "has its own launcher, so a job there cannot use the launcher '\(name)'"
+    case .limits:
+      """
+      has no worker of its own, so it cannot enforce resource limits: remove them, and use ulimit in the \
+      command
+      """
     case .feature(let feature) where feature != .commands:
       "has no worker of its own, so it does not support the feature '\(feature.rawValue)'"
     default: "has no worker of its own, so it runs only commands"

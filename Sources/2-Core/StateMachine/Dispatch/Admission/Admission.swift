@@ -109,7 +109,7 @@ enum Admission {
     }
     let version = machine.jobs.startingVersion(
       of: machine.executions[slot].version, machine.executions[slot].placement)
-    if machine.jobs[version: version].requirements != nil
+    if machine.jobs[version: version].requirements?.isEmpty(at: machine.version) == false
       || machine.executions[slot].placement != nil || machine.sessions[index].availability != .open
     {
       let kind = kind(of: slot, in: machine)

@@ -6,7 +6,9 @@ extension Rendering {
   /// does, or if there are no requirements.
   static func unmet(_ kind: ReadyIndex.KindName, in machine: StateMachine) -> String? {
     if let problem = machine.boundaryProblem(of: kind) { return problem }
-    guard let requirements = kind.requirements, machine.version.follows(.workerCapabilities) else {
+    guard let requirements = kind.requirements, !requirements.isEmpty(at: machine.version),
+      machine.version.follows(.workerCapabilities)
+    else {
       return nil
     }
     let queue = machine.queues[kind.queue].name
@@ -50,7 +52,10 @@ extension Rendering {
     ofJob job: Int32, queue: Int32? = nil, _ rule: PlacementRule? = nil, in machine: StateMachine
   ) -> String? {
     let version = machine.jobs[job: job].current
-    guard rule != nil || machine.jobs[version: version].requirements != nil else { return nil }
+    guard
+      rule != nil
+        || machine.jobs[version: version].requirements?.isEmpty(at: machine.version) == false
+    else { return nil }
     let kind = machine.jobs.kindName(version, queue ?? machine.jobs[version: version].queue, rule)
     let unknown = unknownHosts(in: kind, machine).first
     // Steps that run other jobs need only a matching host, whatever its workers serve.
@@ -111,6 +116,11 @@ extension Rendering {
       return """
         has a launcher '\(name)' that does not support keep_background or wait_for_background: \
         remove that setting, or upgrade the worker and its launcher
+        """
+    case .limits:
+      return """
+        cannot enforce the job's resource limits: only clusterd's workers can, so start one, or remove \
+        the limits
         """
     case .feature(.keepBackground):
       return """

@@ -12,12 +12,17 @@ final class Requirements: Sendable, Hashable {
     case launcher(String)
     /// The worker's launcher would ignore the job's setting for background processes.
     case background(launcher: String)
+    /// The worker would ignore the job's resource limits.
+    case limits
   }
 
   private struct Parts: Hashable, Sendable {
     var features: [WorkerFeature] = []
-    /// The resource limits that the worker must enforce, for a job with strict limits.
+    /// The resource limits that the worker's kernel must enforce, for a job with strict limits.
     var limits: [WorkerFeature] = []
+    /// The limits that the job itself sets, which the worker may enforce in any way. The defaults apply
+    /// only where they can.
+    var ownLimits: [WorkerFeature] = []
     /// The names of users and launchers are ASCII, so they can be compared as strings.
     var users: [String] = []
     var launchers: [String] = []
@@ -83,6 +88,7 @@ final class Requirements: Sendable, Hashable {
     if !(job.secrets + steps.flatMap(\.secrets)).isEmpty { parts.features.append(.secrets) }
     if steps.contains(where: \.mentionsOutputFile) { parts.features.append(.outputs) }
     if job.masking?.rules.isEmpty == false { parts.features.append(.masking) }
+    parts.ownLimits = job.resourceLimitFeatures
     if let limits = job.resources, limits.strict {
       if limits.memoryBytes > 0 { parts.limits.append(.memory) }
       if limits.processes > 0 || !job.runsCommands { parts.limits.append(.processes) }
@@ -99,6 +105,11 @@ final class Requirements: Sendable, Hashable {
     var parts = job?.parts ?? Parts()
     parts.rules.append(rule)
     return Requirements(parts)
+  }
+
+  /// Whether a machine version knows none of these requirements.
+  func isEmpty(at version: UInt32) -> Bool {
+    !version.follows(.limitsAreRequired) && parts == Parts(ownLimits: parts.ownLimits)
   }
 
   /// The launcher that all the commands use, if there is one.
@@ -149,6 +160,12 @@ final class Requirements: Sendable, Hashable {
       // limits that it can never enforce.
       let isRefused = session.handlers.contains("*") ? limit == .cpu || limit == .scratch : false
       if !features.isEmpty || isRefused { return .feature(limit) }
+    }
+    if version.follows(.limitsAreRequired),
+      !parts.ownLimits.allSatisfy({ features.hasBytes(of: $0.rawValue) }),
+      !features.hasBytes(of: WorkerFeature.allLimits.rawValue)
+    {
+      return .limits
     }
     let users = session.capabilities.users
     return parts.users.first { !users.hasBytes(of: $0) && !users.hasBytes(of: "*") }.map(Gap.user)

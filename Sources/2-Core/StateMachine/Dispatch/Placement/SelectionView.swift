@@ -7,7 +7,9 @@ extension StateMachine {
     let current = jobs[job: job].current
     let target = jobs[version: current].definition.policy.flow?.value.target ?? Target()
     guard version.follows(.namedOmissions), !jobs[job: job].isDeleting,
-      target.mode == .all || !hosts.added.all.isEmpty && jobs[version: current].requirements != nil
+      target.mode == .all
+        || !hosts.added.all.isEmpty
+          && jobs[version: current].requirements?.isEmpty(at: version) == false
     else { return [] }
     let search = HostSearch(version: current, queue: jobs[version: current].queue)
     let (message, kinds) = (

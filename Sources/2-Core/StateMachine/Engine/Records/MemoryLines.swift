@@ -172,9 +172,13 @@ extension StateMachine {
           live.encoded(
             job: jobs[job: live.job].id, version: jobs[version: live.version].number,
             queue: queues[live.queue].name), "\(live.id) \(live.isReady)"))
+      if let ids = schedules.runsByValues[live.values], ids.first == live.id {
+        lines.append("same values \(Array(ids))")
+      }
       if live.dedup != .zero { lines.append("dedup \(dedup[live.dedup] ?? .none)") }
     }
     lines.append("dedups \(dedup.count)")
+    if schedules.runsByValues.count > 0 { lines.append("values \(schedules.runsByValues.count)") }
     func timers(_ heap: TimerHeap, _ isLive: (TimerHeap.Item) -> Bool) -> [String] {
       Set(heap.items.filter(isLive).map { "\($0.when) \($0.id)" }).sorted()
     }

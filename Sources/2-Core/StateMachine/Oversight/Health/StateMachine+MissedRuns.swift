@@ -15,7 +15,7 @@ extension StateMachine {
     if mutations.contains(.ignoresSkips), cause == .overlap { return }
     guard version.follows(.jobHealth), count > 0, let job = jobs.slot(of: schedules[position].job)
     else { return }
-    let other = occupant(of: position).flatMap { parentExecution(of: $0.id) }
+    let other = obstacle(toSchedule: position).flatMap { parentExecution(of: $0.id) }
     let queue = other?.queue ?? jobs[version: jobs[job: job].current].queue
     // A hung run blocks the schedule whether or not its queue is open.
     let isRunning = other?.phase == .running
@@ -96,9 +96,12 @@ extension StateMachine {
     case .allow:
       guard let slot = executions.slot(of: schedules[index].lastExecution) else { return nil }
       return hasStarted(executions[slot]) || executions[slot].notBefore > time ? nil : .waiting
-    case .cancelOther, .terminateOther: return occupant(of: index) == nil ? nil : .replaced
+    case .cancelOther, .terminateOther:
+      if occupant(of: index) != nil { return .replaced }
+      return otherRun(beside: index) == nil ? nil : .waiting
     case .skip, .bufferOne, .bufferAll:
-      return occupant(of: index) == nil && schedules[index].buffered.isEmpty ? nil : .waiting
+      return obstacle(toSchedule: index) == nil && schedules[index].buffered.isEmpty
+        ? nil : .waiting
     }
   }
 
@@ -133,8 +136,8 @@ extension StateMachine {
       if misses.cause == .event { return ended.created > misses.since ? nil : misses }
       guard let index = schedules.index(of: misses.schedule) else { return nil }
       guard misses.schedule == ended.schedule else {
-        // A manual run does not help a schedule whose own run is still hanging.
-        return occupant(of: index) == nil ? nil : misses
+        // A manual run does not help a schedule that another run still holds back.
+        return (obstacle(toSchedule: index)?.id ?? ended.id) == ended.id ? nil : misses
       }
       if misses.cause == .waiting, schedules[index].overlap == .skip,
         version.follows(.lateRunsEndMisses)

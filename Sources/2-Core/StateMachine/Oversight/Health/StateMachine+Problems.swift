@@ -67,7 +67,7 @@ extension StateMachine {
       let index = schedules.index(of: misses.schedule)
       guard index.map({ schedules[$0].isActive }) ?? (misses.cause == .event) else { continue }
       // A cancelled flow blocks its schedule through the parts that have not stopped yet.
-      let other = misses.isRecentlyOverdue ? index.flatMap { occupant(of: $0)?.id } : nil
+      let other = misses.isRecentlyOverdue ? index.flatMap { obstacle(toSchedule: $0)?.id } : nil
       let slot = other.flatMap(firstLiveSlot(under:))
       let blocking = slot.map { executions[$0].id }
       let name = version.follows(.missesNameSchedule) ? index.map { schedules[$0].name } : nil

@@ -3,8 +3,12 @@ import Units
 
 extension Deduplication {
   static let maxWindow = TimeSpan.hours(24 * 31)
-  /// The key that all executions share if the job's rule has no key pointer.
+  static let maxKey = 256
+  /// The default key of an execution without values. Up to machine version 12, all executions have it, so
+  /// those without values remain duplicates of each other when the version rises.
   static let sharedKey = "*"
+  /// Begins the default key of any other execution.
+  static let payloadKeyPrefix = "payload#"
 
   var hasWindow: Bool { conflict == .throttle || conflict == .debounce }
 
@@ -13,9 +17,16 @@ extension Deduplication {
     guard let job else { return self }
     var rule = self
     if rule.conflict == .unspecified { rule.conflict = job.conflict }
-    if rule.keyPointer.isEmpty { rule.keyPointer = job.keyPointer }
+    if rule.keyPointer.isEmpty, rule.key.isEmpty {
+      (rule.keyPointer, rule.key) = (job.keyPointer, job.key)
+    }
     if rule.window == nil, rule.hasWindow { rule.window = job.window }
     return rule
+  }
+
+  func checkKey(_ field: String) throws(Refusal) {
+    try Bounds.check(text: key, field, Self.maxKey)
+    if !key.isEmpty, !keyPointer.isEmpty { throw .exclusive(field, other: "key_pointer") }
   }
 
   func checkWindow(_ field: String) throws(Refusal) {
@@ -46,12 +57,16 @@ extension StateMachine {
     }
     let ofJob = requestRules(of: new.job)?.deduplication
     try own.over(ofJob).checkWindow("\(path)deduplication.window")
+    try own.checkKey("\(path)deduplication.key")
+    if !own.key.isEmpty, !new.dedupKey.isEmpty {
+      throw .exclusive("\(path)deduplication.key", other: "dedup_key")
+    }
     if !own.keyPointer.isEmpty {
       try IndexedLabelValidation.check(pointer: own.keyPointer, "\(path)deduplication.key_pointer")
       if !new.dedupKey.isEmpty {
         throw .exclusive("\(path)deduplication.key_pointer", other: "dedup_key")
       }
-    } else if new.dedupKey.isEmpty, ofJob == nil {
+    } else if new.dedupKey.isEmpty, ofJob == nil, !version.follows(.payloadKeys) {
       // Earlier releases accept these conflict policies without a key.
       guard [.unspecified, .keep, .refuse].contains(own.conflict) else {
         throw .required("\(path)dedup_key")
@@ -69,7 +84,10 @@ extension StateMachine {
     if new.options.isChild { return nil }
     let ofJob = requestRules(of: new.job)?.deduplication
     let rule = (new.options.deduplication ?? Deduplication()).over(ofJob)
-    if new.dedupKey.isEmpty { new.dedupKey = new.key(under: rule, isShared: ofJob != nil) }
+    let hasDefaultKey = ofJob != nil || version.follows(.payloadKeys) && rule != Deduplication()
+    if new.dedupKey.isEmpty, hasDefaultKey || !rule.keyPointer.isEmpty {
+      new.dedupKey = new.key(under: rule, at: version)
+    }
     guard !new.dedupKey.isEmpty else { return nil }
     if rule.conflict == .debounce {
       new.notBefore = max(new.notBefore ?? time, time + (rule.window ?? .zero))
@@ -81,8 +99,17 @@ extension StateMachine {
 extension NewExecution {
   /// Returns the deduplication key. It is empty if the payload lacks the key, so that unrelated
   /// work is never dropped.
-  func key(under rule: Deduplication, isShared: Bool) -> String {
-    guard !rule.keyPointer.isEmpty else { return isShared ? Deduplication.sharedKey : "" }
+  func key(under rule: Deduplication, at version: UInt32) -> String {
+    guard rule.key.isEmpty else { return rule.key }
+    guard !rule.keyPointer.isEmpty else {
+      guard version.follows(.payloadKeys) else { return Deduplication.sharedKey }
+      let identity =
+        origin == .listener
+        ? PayloadIdentity.of(envelope: payload)
+        : PayloadIdentity.of(payload, contentType: contentType)
+      return identity.isEmpty
+        ? Deduplication.sharedKey : "\(Deduplication.payloadKeyPrefix)\(Hash128(of: identity))"
+    }
     guard contentType.isEmpty || contentType == "application/json" else { return "" }
     let pointer = PayloadPointer(rule.keyPointer)
     return pointer.label(in: payload) ?? pointer.digest(in: payload) ?? ""

@@ -128,6 +128,11 @@ extension StateMachine {
       live.footprint.map { $0.payloadBytes > NewExecutionRecord.inlineLimit } ?? true
     live.footprint?.payloadBytes = UInt32(new.payload.count)
     executions[slot].carriedTime = new.carriedTime
+    if live.values != .zero {
+      schedules.removeRun(live)
+      executions[slot].values = valuesHash(of: new)
+      schedules.addRun(executions[slot])
+    }
     store(replaced: live, at: slot, &output)
 
     var creation = creationRecord(of: live, new)

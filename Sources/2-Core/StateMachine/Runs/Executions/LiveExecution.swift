@@ -151,6 +151,12 @@ struct LiveExecution: Sendable, Hashable {
     get { extras.box?.value.dedup ?? .zero }
     set { if newValue != dedup { extras.edit { $0.dedup = newValue } } }
   }
+  /// The hash of the job and the payload, or zero if no schedule has to see the execution. Set from
+  /// machine version 13 on.
+  var values: Hash128 {
+    get { extras.box?.value.values ?? .zero }
+    set { if newValue != values { extras.edit { $0.values = newValue } } }
+  }
   var schedule: RecordID {
     get { extras.box?.value.schedule ?? .none }
     set { if newValue != schedule { extras.edit { $0.schedule = newValue } } }
@@ -242,6 +248,7 @@ struct LiveExecution: Sendable, Hashable {
   private struct ExtraFields: SparseFields {
     var startBy = Instant.epoch
     var dedup = Hash128.zero
+    var values = Hash128.zero
     var schedule = RecordID.none
     var cause = RecordID.none
     var labelHashes: [UInt64] = []
@@ -380,16 +387,18 @@ struct LiveExecution: Sendable, Hashable {
     let more: UInt8 =
       (footprint == nil ? 0 : 1) | (placement == nil ? 0 : 2) | (options.isEmpty ? 0 : 4)
       | (blocks.isEmpty ? 0 : 8) | marks
-    if more != 0 { record.byte(more) }
+    if more != 0 || values != .zero { record.byte(more) }
     footprint?.write(to: &record)
     placement?.write(to: &record)
     if more & 4 != 0 { options.write(to: &record) }
     if more & 8 != 0 { record.byte(blocks.rawValue) }
     placement?.fixed?.write(to: &record)
     if more & 64 != 0 { rejection?.write(to: &record) }
-    guard more & 128 != 0 else { return }
-    carriedTime?.write(to: &record)
-    record.flag(isOfBackfill)
+    if more & 128 != 0 {
+      carriedTime?.write(to: &record)
+      record.flag(isOfBackfill)
+    }
+    if values != .zero { record.hash(values) }
   }
 
   /// A decoded record. The caller has to look up the slots.
@@ -465,6 +474,7 @@ struct LiveExecution: Sendable, Hashable {
     if more & 128 != 0 {
       (live.carriedTime, live.isOfBackfill) = (ScheduledTime(from: &record), record.flag())
     }
+    if !record.isAtEnd { live.values = record.hash() }
     return record.isDamaged
       ? nil : Decoded(execution: live, job: job, version: version, queue: queue)
   }

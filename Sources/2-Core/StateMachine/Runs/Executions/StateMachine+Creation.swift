@@ -143,6 +143,10 @@ extension StateMachine {
       live.dedup = dedupHash(new.job, new.dedupKey)
       if !claim(key: live.dedup, for: id) { live.blocks.insert(.predecessor) }
     }
+    // A person's run may still be in progress when the job gets its first schedule.
+    if !jobs[job: new.job].schedules.isEmpty || new.origin == .manual || new.origin == .requeue {
+      live.values = valuesHash(of: new)
+    }
     if version.follows(.executionIndex) {
       live.labelHashes = indexLabels(of: &new, id, version: current, &output)
     }
@@ -212,6 +216,7 @@ extension StateMachine {
     if execution.root != execution.id {
       roots[execution.root, default: RootTable.Root()].live += 1
     }
+    if execution.values != .zero { schedules.addRun(executions[slot]) }
     if execution.schedule != .none, let index = schedules.index(of: execution.schedule) {
       schedules[index].live.append(execution.id)
     } else if execution.schedule != .none {

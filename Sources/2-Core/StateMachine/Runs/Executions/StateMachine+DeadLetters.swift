@@ -33,7 +33,11 @@ extension StateMachine {
   /// or a command of the job or of its steps' jobs reads the date.
   package func dependsOnDate(_ name: String) -> Bool {
     guard let slot = jobs.slot(nameOrID: name) else { return false }
-    if scheduleIndexes(of: slot).contains(where: { schedules[$0].catchUp == .all }) { return true }
+    return scheduleIndexes(of: slot).contains { schedules[$0].catchUp == .all } || readsDate(name)
+  }
+
+  /// Whether a command of the job, or of a job that it runs, uses the scheduled time.
+  func readsDate(_ name: String) -> Bool {
     var (open, seen) = ([name], Set([name]))
     while let next = open.popLast() {
       guard let slot = jobs.slot(nameOrID: next) else { continue }

@@ -29,6 +29,7 @@ extension StateMachine {
     }
     let keepsClaims = !flows.isEmpty && keepEndedParentByRules(before, state, &output)
     if before.dedup != .zero, !keepsClaims { release(key: before.dedup, of: before.id, &output) }
+    if before.values != .zero, !keepsClaims { schedules.removeRun(before) }
 
     var ended = FinishedExecution()
     ended.job = job
@@ -91,6 +92,7 @@ extension StateMachine {
       settleDeletion(of: before.job, &output)
     }
     if before.schedule != .none, !keepsClaims { finishRun(before, state, &output) }
+    if !schedules.buffering.isEmpty { startBufferedRuns(of: job, after: before, &output) }
   }
 
   /// Adds an execution that is ending to the indexes and statistics, and records its context.

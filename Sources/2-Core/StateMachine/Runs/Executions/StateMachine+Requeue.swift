@@ -111,10 +111,19 @@ extension StateMachine {
 
   /// Returns the key of the original execution, unless the job takes another from a changed payload.
   private func dedupKey(of new: NewExecution, repeating source: RequeueSource) -> String {
-    guard source.restartsFlow, let rule = requestRules(of: new.job)?.deduplication,
-      !rule.keyPointer.isEmpty
-    else { return source.dedupKey }
-    return new.key(under: rule, isShared: true)
+    guard let rule = requestRules(of: new.job)?.deduplication else { return source.dedupKey }
+    // The shared key of an earlier machine version would not meet the keys of today's requests.
+    let hasOutdatedDefault =
+      version.follows(.payloadKeys)
+      && (source.dedupKey == Deduplication.sharedKey
+        || source.dedupKey.utf8.starts(with: Deduplication.payloadKeyPrefix.utf8)
+          && (source.restartsFlow || !rule.key.isEmpty))
+    guard hasOutdatedDefault || source.restartsFlow && !rule.keyPointer.isEmpty else {
+      return source.dedupKey
+    }
+    var complete = new
+    if version.follows(.payloadKeys) { addDefaults(to: &complete) }
+    return complete.key(under: rule, at: version)
   }
 
   /// Removes an execution from the dead letters. Returns false if it was not a dead letter.

@@ -79,7 +79,7 @@ extension Rendering {
     case FlowReason.hostUnsuitable:
       "the host cannot run this job: check the job's placement, queue, user and module, or let a step "
         + "leave its run's host with 'on' or 'spread'. An SSH host runs only commands without a "
-        + "launcher, sandbox, workspace or strict limits"
+        + "launcher, sandbox, workspace or resource limits"
     case FlowReason.noHosts, FlowReason.tooLarge:
       error(of: FlowEnd(Flow(source: .init())), reason: part.endReason)
     case "REFUSED": "its approval was rejected"

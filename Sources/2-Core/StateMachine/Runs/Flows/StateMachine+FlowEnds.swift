@@ -107,7 +107,7 @@ extension StateMachine {
     // A deleted job gets no further runs, so nothing can be waiting for this one.
     let keepsClaims =
       jobs[job: live.job].deletion.allowsRetries && !mutations.contains(.releasesKeysEarly)
-    if !keepsClaims { (parent.dedup, parent.schedule) = (.zero, .none) }
+    if !keepsClaims { (parent.dedup, parent.values, parent.schedule) = (.zero, .zero, .none) }
     source.endedParent = Boxed(
       LiveExecution.Decoded(
         execution: parent, job: pin.job, version: pin.version, queue: queues[live.queue].name))
@@ -120,6 +120,7 @@ extension StateMachine {
     guard retain(flows[id]?.source.pins ?? []) else { return false }
     guard let parent = flows[id]?.source.endedParent?.value.execution else { return true }
     if parent.dedup != .zero { claim(key: parent.dedup, for: id) }
+    schedules.addRun(parent)
     if let index = schedules.index(of: parent.schedule) {
       let position = schedules[index].live.lowerBound { $0 < id }
       schedules[index].live.insert(id, at: position)
@@ -207,7 +208,9 @@ extension StateMachine {
         release(key: endedParent.dedup, of: id, &output)
         startCoalesced(after: endedParent, &output)
       }
+      schedules.removeRun(endedParent)
       finishRun(endedParent, flow.progress.parentState, &output)
+      startBufferedRuns(of: flow.source.job, after: endedParent, &output)
     }
     release(flow.source.pins, &output)
   }

@@ -220,7 +220,8 @@ extension StateMachine {
     guard let wave = flows[id]?.members.first(where: { !$0.isOver })?.wave else { return nil }
     if flows[id]?.progress.wave != wave {
       let hasCanaryFailed = target.canary > 0 && flows[id]?.progress.wave == 1 && failures > 0
-      if hasCanaryFailed || target.stopAfter > 0 && failures >= target.stopAfter {
+      let limit = max(target.stopAfter, version.follows(.wavesStopByDefault) ? 1 : 0)
+      if hasCanaryFailed || limit > 0 && failures >= limit {
         finish(slot, .failed, reason: FlowReason.stopped, &output)
         return nil
       }

@@ -31,7 +31,11 @@ extension StateMachine {
     let runs = oldestRuns(of: job).filter { $0.state(at: time) != .delayed || $0.attempt > 0 }
     guard let first = runs.first else { return nil }
     // A schedule makes its own runs take turns, and a requeue already warns about an earlier one.
-    let others = runs.filter { $0.schedule != schedule && $0.requeuedFrom != earlier }
+    // A trigger also yields to the other runs with its values, and may overlap the rest.
+    let yields =
+      earlier == nil && version.follows(.overlapSeesOtherRuns)
+      && schedule.flatMap(schedules.index(of:)).map { schedules[$0].overlap != .allow } == true
+    let others = runs.filter { !yields && $0.schedule != schedule && $0.requeuedFrom != earlier }
     let runsAlone = schedules(of: job).contains { $0.overlap != .allow }
     let overlaps =
       jobs[version: jobs[job: job].current].definition.concurrency != 1

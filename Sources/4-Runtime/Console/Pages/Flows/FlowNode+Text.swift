@@ -96,7 +96,8 @@ extension Target {
       wave == 0 ? nil : "in waves of \(wave.grouped)",
       wavePercent == 0 ? nil : "in waves of \(wavePercent)%",
       wavePause.map { "\($0.exact) between waves" },
-      stopAfter == 0 ? nil : "stops after \(stopAfter.of("failure"))",
+      neverStops ? "continues through failures" : nil,
+      stopAfter == 0 || neverStops ? nil : "stops after \(stopAfter.of("failure"))",
       waitForHost.map { "waits \($0.exact) for an offline host" },
       seenWithin.map { "hosts seen within \($0.exact)" })
   }

@@ -76,7 +76,7 @@ enum ScheduleForms {
           contentType: input.isChanged(values) ? stored.contentType : ""))
       guard answer.execution.isEmpty else { return .done("", at: .execution(answer.execution)) }
       let notice = answer.skipped ? "The run was skipped" : "The run was queued"
-      return .done("\(notice), because the previous run is still active.", at: context.scheduleLink)
+      return .done("\(notice), because another run is still active.", at: context.scheduleLink)
     }
   }
 
