@@ -20,6 +20,7 @@ ATTEMPT = {
     "timeouts.max_overrun": (0, 30 * DAY),
     "deduplication.window": (0, 31 * DAY),
     "deduplication.key_pointer": (0, 256),
+    "deduplication.key": (0, 256),
     "fairness_weight": (1, 1000),
 }
 # For each message, the paths of fields with their minimum and maximum. These count the seconds of a

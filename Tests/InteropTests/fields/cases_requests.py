@@ -29,6 +29,7 @@ DEDUPLICATION = {
     **values("deduplication.conflict", Acts(given=TAKEN), "REPLACE AFTER"),
     **values("deduplication.conflict", Acts(given=TAKEN | LONG), "THROTTLE DEBOUNCE"),
     "deduplication.key_pointer": Acts("/vm", {"payload": PAYLOAD}),
+    "deduplication.key": Acts(taken),
     "deduplication.window": Acts("3600s", TAKEN | {"deduplication.conflict": "DEBOUNCE"}),
 }
 FORCE = Acts(True, {"job": lambda w: rule(w, deduplication={"conflict": "KEEP"}) and w.job})
@@ -37,6 +38,7 @@ JOB_REQUESTS = {
     **values("deduplication.conflict", Acts(then=twice), "KEEP REPLACE AFTER REFUSE"),
     **values("deduplication.conflict", Acts(given=LONG, then=twice), "THROTTLE DEBOUNCE"),
     "deduplication.key_pointer": Acts("/vm", {"deduplication.conflict": "KEEP"}, twice),
+    "deduplication.key": Acts("all", {"deduplication.conflict": "KEEP"}, twice),
     "deduplication.window": Acts("3600s", {"deduplication.conflict": "THROTTLE"}, twice),
     **values("approval.by", Acts(then=twice), "OPERATOR ADMIN"),
     **values(

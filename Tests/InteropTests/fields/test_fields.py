@@ -223,12 +223,6 @@ class Fields(unittest.TestCase):
         keyless = {"job": w.job, "deduplication": {"conflict": "KEEP"}}
         before = w.executions()
         for name, request, field in [
-            ("Enqueue", keyless, "deduplication.conflict"),
-            (
-                "EnqueueBatch",
-                {"requests": [{"job": w.job}, keyless]},
-                "requests[1].deduplication.conflict",
-            ),
             ("ExecuteJob", {"job": w.job, "wait": True, "validate_only": True}, "wait"),
             ("UpdateSchedule", renamed, "schedule.name"),
             ("UpdateSchedule", moved, "schedule.job"),
@@ -237,9 +231,9 @@ class Fields(unittest.TestCase):
             with self.subTest(name, field=field):
                 self.assert_has_no_effect(field, name, **request)
         self.assertEqual(len(w.executions()), len(before))
-        job = {"name": w.job, "deduplication": {"conflict": "REPLACE"}}
-        self.api("UpdateJob", job=job, update_mask="deduplication")
-        self.assertEqual(warnings(self.api("Enqueue", **keyless)), [])
+        keyless["delay"] = "3600s"
+        answers = [self.api("Enqueue", **keyless) for _ in range(2)]
+        self.assertEqual([one["disposition"] for one in answers], ["CREATED", "KEPT"])
 
     def assert_has_no_effect(self, field, method, /, **request):
         with self.assertRaises(Refused) as caught:

@@ -315,13 +315,14 @@ BEHAVIOURS = [
     ),
     # Background processes
     Behaviour(
-        "a background process is killed, and the log says how to keep it",
+        "a detached process is killed, and the log says how to keep it",
         {"command": "setsid @SLEEP &"},
         log="left running.*keepBackground",
     ),
     Behaviour(
         "only the step that asks for it keeps its background process",
         steps({"command": "@SLEEP &", "keepBackground": True}, {"command": "@SLEEP &"}),
+        state="FAILED",
         kept=1,
     ),
     Behaviour(
@@ -377,7 +378,7 @@ DIFFERENCES = [
     ({"launcher": "http", "command": "GET http://127.0.0.1/"}, FAILS + "launcher 'http'"),
     ({"isolation": "sandbox"}, FAILS + "'sandbox'"),
     (steps({"command": "true"}, command=None, workspace=True), FAILS + "'workspace'"),
-    ({"resources": {"memoryBytes": "1GiB"}}, "do not limit commands on the SSH host 'far'"),
+    ({"resources": {"memoryBytes": "1GiB"}}, FAILS + "cannot enforce resource limits"),
     ({"resources": {"memoryBytes": "1GiB", "strict": True}}, FAILS + "'memory'"),
     ({"on": None, "isolation": "sandbox"}, "'far'.* left out: unable to run the job"),
     ({"successExitCodes": [255]}, "a lost SSH connection counts as a success.*expectReboot"),

@@ -19,6 +19,10 @@ def rule(conflict, **fields):
     return {"deduplication": {"conflict": conflict, **fields}}
 
 
+def single(conflict, **fields):
+    return rule(conflict, key="all", **fields)
+
+
 def submit(payload, expected, **options):
     """`expected` is an error, or the disposition with the execution's number in order of appearance."""
     return "submit", payload, options, expected
@@ -42,23 +46,32 @@ HOUR = {"window": "1h"}
 CASES = {
     "no rule": ({}, twice("CREATED 1")),
     "a key without a rule": ({}, [*twice("KEPT 0", dedup_key="a"), submit(3, "CREATED 1", dedup_key="b")]),
-    "a rule without a key covers the job": (rule("keep"), [*twice("KEPT 0"), ("payload", 0, 1)]),
+    "the default key is the payload": (rule("keep"), [
+        submit({"a": 1, "b": [{"c": 1, "d": 2}]}, "CREATED 0"), submit({"b": [{"d": 2, "c": 1}], "a": 1}, "KEPT 0"),
+        submit([1, 2], "CREATED 1"), submit([2, 1], "CREATED 2"), submit(1, "CREATED 3"), submit("1", "CREATED 4"),
+        submit(None, "CREATED 5"), submit({}, "KEPT 5")]),
+    "also for a request's rule": ({}, [
+        submit(1, "CREATED 0", **rule("replace")), submit(1, "REPLACED 0", **rule("replace")),
+        submit(2, "CREATED 1", **rule("replace")), submit(1, "CREATED 2")]),
+    "a request's pointer beats a constant key": (
+        single("keep"), [submit([1], "CREATED 0"), submit([2], "CREATED 1", **rule("keep", key_pointer="/0"))]),
+    "a constant key covers the job": (single("keep"), [*twice("KEPT 0"), ("payload", 0, 1)]),
     "an empty rule": ({"deduplication": {}}, twice("CREATED 1")),
-    "the end frees the key": (rule("keep"), [*twice("KEPT 0"), work([1]), submit(3, "CREATED 1")]),
-    "so does a cancellation": (rule("keep"), [submit(1, "CREATED 0"), ("cancel", 0, None), submit(2, "CREATED 1")]),
-    "replace": (rule("replace"), [*twice("REPLACED 0"), ("payload", 0, 2), work([2])]),
-    "after replaces what waits": (rule("after"), twice("REPLACED 0")),
-    "refuse": (rule("refuse"), twice(DUPLICATE)),
-    "debounce": (rule("debounce", **HOUR), [*twice("DEBOUNCED 0"), ("payload", 0, 2)]),
+    "the end frees the key": (single("keep"), [*twice("KEPT 0"), work([1]), submit(3, "CREATED 1")]),
+    "so does a cancellation": (single("keep"), [submit(1, "CREATED 0"), ("cancel", 0, None), submit(2, "CREATED 1")]),
+    "replace": (single("replace"), [*twice("REPLACED 0"), ("payload", 0, 2), work([2])]),
+    "after replaces what waits": (single("after"), twice("REPLACED 0")),
+    "refuse": (single("refuse"), twice(DUPLICATE)),
+    "debounce": (single("debounce", **HOUR), [*twice("DEBOUNCED 0"), ("payload", 0, 2)]),
     "a window outlasts its execution": (
-        rule("throttle", **HOUR), [*twice("THROTTLED 0"), ("cancel", 0, None), submit(3, "THROTTLED 0")]),
+        single("throttle", **HOUR), [*twice("THROTTLED 0"), ("cancel", 0, None), submit(3, "THROTTLED 0")]),
     "a window closes": (
-        rule("throttle", window="1ms"),
+        single("throttle", window="1ms"),
         [submit(1, "CREATED 0"), ("sleep", None), submit(2, "KEPT 0"), ("cancel", 0, None), submit(3, "CREATED 1")]),
     "a request's own rule": ({}, twice("REPLACED 0", dedup_key="a", **rule("replace"))),
-    "a request overrides the job": (rule("keep"), twice(DUPLICATE, **rule("refuse"))),
-    "a request inherits the window": (rule("throttle", **HOUR), twice("DEBOUNCED 0", **rule("debounce"))),
-    "a request drops the window": (rule("debounce", **HOUR), twice("KEPT 0", **rule("keep"))),
+    "a request overrides the job": (single("keep"), twice(DUPLICATE, **rule("refuse"))),
+    "a request inherits the window": (single("throttle", **HOUR), twice("DEBOUNCED 0", **rule("debounce"))),
+    "a request drops the window": (single("debounce", **HOUR), twice("KEPT 0", **rule("keep"))),
     "a request's pointer": ({}, [submit([7], "CREATED 0", dedup_key="7"), submit([7], "KEPT 0", **rule("keep", key_pointer="/0"))]),
     "a key beats the pointer": (
         rule("keep", key_pointer="/0"), [submit([1], "CREATED 0"), submit([1], "CREATED 1", dedup_key="a")]),
@@ -70,23 +83,24 @@ CASES = {
     "a key may be nested, and an object": keys(
         "/a~1b/0", ({"a/b": [{"n": 1}]}, "CREATED 0"), ({"a/b": [{"n": 1}, 2]}, "KEPT 0"), ({"a/b": [{"n": 2}]}, "CREATED 1")),
     "other hosts are not replaced": (
-        rule("replace"), [submit(1, "CREATED 0"), submit(2, "AFTER 1", on="db1"), submit(3, "REPLACED 1", on="db1")]),
+        single("replace"), [submit(1, "CREATED 0"), submit(2, "AFTER 1", on="db1"), submit(3, "REPLACED 1", on="db1")]),
     "a running execution keeps": (
-        rule("replace"), [submit(1, "CREATED 0"), work([1, "KEPT"], inside=[[2, {}]])]),
+        single("replace"), [submit(1, "CREATED 0"), work([1, "KEPT"], inside=[[2, {}]])]),
     "after runs once more": (
-        rule("after"), [submit(1, "CREATED 0"), work([1, "AFTER", "REPLACED", 3], inside=[[2, {}], [3, {}]])]),
+        single("after"), [submit(1, "CREATED 0"), work([1, "AFTER", "REPLACED", 3], inside=[[2, {}], [3, {}]])]),
     "a snoozed execution holds its key": (
-        rule("after"), [submit(1, "CREATED 0"), work([1], snooze=True), submit(2, "AFTER 1"), work([]),
+        single("after"), [submit(1, "CREATED 0"), work([1], snooze=True), submit(2, "AFTER 1"), work([]),
                         ("cancel", 0, None), work([2])]),
     "a follow-up takes its cause's key": (
-        rule("keep"), [submit(1, "CREATED 0"), work([1, 2], follow_ups=[[2, {}], [3, {}]])]),
-    "a batch keeps the first": (rule("keep"), [("many", [1, 2], {}, [0, 0]), ("payload", 0, 1)]),
-    "a batch replaces with the last": (rule("replace"), [("many", [1, 2], {}, [0, 0]), ("payload", 0, 2)]),
+        single("keep"), [submit(1, "CREATED 0"), work([1, 2], follow_ups=[[2, {}], [3, {}]])]),
+    "a batch keeps the first": (single("keep"), [("many", [1, 2], {}, [0, 0]), ("payload", 0, 1)]),
+    "a batch replaces with the last": (single("replace"), [("many", [1, 2], {}, [0, 0]), ("payload", 0, 2)]),
     "a refused batch creates nothing": (
         rule("refuse", key_pointer="/0"),
         [submit([1], "CREATED 0"), ("many", [[2], [1]], {}, DUPLICATE), submit([2], "CREATED 1")]),
     "incomplete requests": ({}, [
-        submit(1, invalid("dedup_key"), **rule("replace")),
+        submit(1, invalid("deduplication.key"), dedup_key="a", **single("keep")),
+        submit(1, invalid("deduplication.key"), **single("keep", key_pointer="/a")),
         submit(1, invalid("deduplication.window"), dedup_key="a", **rule("debounce")),
         submit(1, invalid("deduplication.window"), dedup_key="a", **rule("keep", **HOUR)),
         submit(1, invalid("deduplication.key_pointer"), dedup_key="a", **rule("keep", key_pointer="/a")),

@@ -18,6 +18,7 @@ import time
 from typing import Any
 
 from api import Json, Text
+from nodes import free_port
 
 
 class Tar(dict[str, str]):
@@ -31,6 +32,7 @@ LONG = "x" * 5000
 HUGE = Text('"' + "x" * 40_000 + '"')
 LOG_LINE = b"\x0a\x04\x22\x02hi"  # LogLines with one line, "hi"
 NO_ID = "000ZZZZZZZZZZ"
+NOBODY = f"127.0.0.1:{free_port()}"
 
 # The tables below are formatted by hand, with one case per line.
 # fmt: off
@@ -674,7 +676,18 @@ HOOK = {"module": "hooks-~", "route": "r", "payload": Json(n=1)}
 CHANNEL = {"name": "channel-~", "addresses": ["ops@example.org"]}
 
 NOTICES: list[Case] = [
-    ("NoticeService.UpdateNoticeSettings", "", {"settings": {"digest_window": "30s"}}),
+    ("NoticeService.UpdateNoticeSettings", "", {"settings": {
+        "digest_window": "30s", "smtp_url": f"smtp://{NOBODY}", "sender": "carillon@example.org"}}),
+    ("NoticeService.UpdateNoticeSettings", "FIELD_INVALID / ", {
+        "settings": {"operators": ["none-~"]}, "update_mask": "operators", "validate_only": True}),
+    ("NoticeService.UpdateNoticeSettings", " / UNIMPLEMENTED|FIELD_UNKNOWN", {
+        "settings": {"no_operators": True}, "update_mask": "noOperators"}),
+    ("NoticeService.CreateNoticeChannel", "FIELD_INVALID / ", {
+        "channel": {"name": "hook-~", "url": f"http://{NOBODY}/"}, "validate_only": True}),
+    ("JobService.CreateJob", "FIELD_INVALID / ", {
+        "job": {"name": "unheard-~", "handler": "none", "notify": {"to": ["none-~"]}}, "validate_only": True}),
+    ("JobService.CreateJob", "FIELD_INVALID / ", {
+        "job": {"name": "windows-~", "command": "true\r\n"}, "validate_only": True}),
     ("NoticeService.UpdateNoticeChannel", "NOT_FOUND", {"channel": {**CHANNEL, "name": "none-~"}}),
     ("NoticeService.DeleteNoticeChannel", "NOT_FOUND", {"channel": "none-~"}),
     ("NoticeService.TestNotice", "NOT_FOUND", {"recipient": "none-~"}),
@@ -749,11 +762,11 @@ REQUESTS: list[Case] = [
     ("JobService.CreateJob", "", {"job": {
         "name": "asked-~", "handler": "h", "approval": {"by": "OPERATOR"},
         "deduplication": {"conflict": "DEBOUNCE", "window": "3600s"}}}, {"j": "id"}),
-    ("ExecutionService.Enqueue", "", {"job": "$j"}, {"first": "execution"}),
-    ("ExecutionService.EnqueueBatch", "", {"requests": [{"job": "$j", "payload": Json(n=1)}]}),
+    ("ExecutionService.Enqueue", "", {"job": "$j", "dedup_key": "k"}, {"first": "execution"}),
+    ("ExecutionService.EnqueueBatch", "", {"requests": [{"job": "$j", "payload": Json(n=1), "dedup_key": "k"}]}),
     ("ExecutionService.ApproveExecution", "VERSION_MISMATCH", {"execution": "$first"}),
     ("ExecutionService.ApproveExecution", "", {"execution": "$first", "revision": 1}),
-    ("ExecutionService.Enqueue", "", {"job": "$j"}, {"second": "execution"}),
+    ("ExecutionService.Enqueue", "", {"job": "$j", "dedup_key": "k"}, {"second": "execution"}),
     ("ExecutionService.ApproveExecution", "VERSION_MISMATCH", {
         "execution": "$second", "fingerprint": "stale"}),
     ("ExecutionService.RefuseExecution", "", {"execution": "$second", "note": "no need"}),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import json
 from typing import Any
 
@@ -50,11 +51,9 @@ def check_request(request: api.EnqueueRequest, job: api.Job, prefix: str) -> Non
         raise _invalid(prefix + "delay", "cannot be combined with not_before_time")
     own = request.deduplication
     _check_rule(rule_of(request, job), prefix)
-    if own.key_pointer and request.dedup_key:
-        raise _invalid(prefix + "deduplication.key_pointer", "cannot be combined with dedup_key")
-    has_key = own.key_pointer or request.dedup_key or job.deduplication.ByteSize()
-    if not has_key and own.conflict not in (0, _Rule.KEEP, _Rule.REFUSE):
-        raise _invalid(prefix + "dedup_key", "is required")
+    if (own.key or own.key_pointer) and request.dedup_key:
+        field = "key" if own.key else "key_pointer"
+        raise _invalid(f"{prefix}deduplication.{field}", "cannot be combined with dedup_key")
     for index, child in enumerate(request.children):
         check_ranges(child, f"{prefix}children[{index}].")
 
@@ -65,12 +64,16 @@ def _check_rule(rule: api.Deduplication, prefix: str) -> None:
         raise _invalid(prefix + "deduplication.window", problem)
     if rule.key_pointer[:1] not in ("", "/"):
         raise _invalid(prefix + "deduplication.key_pointer", "use a JSON pointer, such as /host")
+    if rule.key and rule.key_pointer:
+        raise _invalid(prefix + "deduplication.key", "cannot be combined with key_pointer")
 
 
 def rule_of(request: api.EnqueueRequest, job: api.Job) -> api.Deduplication:
     """Returns the request's rule, with the job's values for the fields that it omits."""
     own, inherited = request.deduplication, job.deduplication
-    rule = _Rule(conflict=inherited.conflict, key_pointer=inherited.key_pointer)
+    rule = _Rule(conflict=inherited.conflict)
+    if not (own.key or own.key_pointer):
+        rule.key, rule.key_pointer = inherited.key, inherited.key_pointer
     rule.MergeFrom(own)
     if rule.conflict in _WINDOWED and inherited.HasField("window") and not own.HasField("window"):
         rule.window.CopyFrom(inherited.window)
@@ -79,18 +82,26 @@ def rule_of(request: api.EnqueueRequest, job: api.Job) -> api.Deduplication:
 
 def key_of(request: api.EnqueueRequest, job: api.Job) -> str:
     """Returns the deduplication key. It is empty if the payload lacks the key."""
-    pointer = rule_of(request, job).key_pointer
-    if request.dedup_key or not pointer:
-        return request.dedup_key or ("*" if job.deduplication.ByteSize() else "")
+    rule = rule_of(request, job)
+    pointer = rule.key_pointer
+    if request.dedup_key or rule.key or not rule.ByteSize():
+        return request.dedup_key or rule.key
     if request.content_type not in ("", "application/json"):
-        return ""
+        return "" if pointer else _payload_key(request.content_type.encode() + request.payload)
     value = json.loads(request.payload or "null")
+    if not pointer:
+        text = json.dumps(value, sort_keys=True)
+        return "*" if text in ("null", "{}") else _payload_key(text.encode())
     for step in pointer.split("/")[1:]:
         if isinstance(value, list):
             value = {str(index): item for index, item in enumerate(value)}
         name = step.replace("~1", "/").replace("~0", "~")
         value = value.get(name) if isinstance(value, dict) else None
     return "" if value is None else value if isinstance(value, str) else json.dumps(value)
+
+
+def _payload_key(content: bytes) -> str:
+    return f"payload#{hashlib.sha256(content).hexdigest()[:32]}"
 
 
 def disposition(conflict: int, new: api.EnqueueRequest, old: api.EnqueueRequest | None) -> str:

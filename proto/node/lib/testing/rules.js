@@ -1,15 +1,16 @@
 "use strict";
 // What a node checks in a request, and how it finds a deduplication key, for the fake client.
 /** @import * as api from "../../api" */
+const { createHash } = require("node:crypto");
 const { ranges } = require("../../api/schema");
 const { CarillonError } = require("../errors");
 const { contentOf, stringify } = require("../json");
 const { snakeCase } = require("../text");
 
-/** @typedef {Pick<api.Deduplication, "conflict" | "keyPointer" | "window">} Rule */
+/** @typedef {Pick<api.Deduplication, "conflict" | "key" | "keyPointer" | "window">} Rule */
 
 /** @type {Rule} */
-const NO_RULE = { conflict: "CONFLICT_UNSPECIFIED", keyPointer: "" };
+const NO_RULE = { conflict: "CONFLICT_UNSPECIFIED", key: "", keyPointer: "" };
 
 /** @param {string} field @param {string} problem */
 const invalid = (field, problem) =>
@@ -17,12 +18,6 @@ const invalid = (field, problem) =>
 
 /** @param {Rule} rule */
 const needsWindow = ({ conflict }) => conflict === "THROTTLE" || conflict === "DEBOUNCE";
-
-/** An empty message is no rule. @param {api.Job | undefined} job */
-function hasRule(job) {
-  const { conflict, keyPointer } = job?.deduplication ?? NO_RULE;
-  return conflict !== NO_RULE.conflict || keyPointer !== "";
-}
 
 /** @param {string} type @param {any} message @param {string} prefix */
 function checkRanges(type, message, prefix) {
@@ -45,6 +40,7 @@ function checkRule(rule, prefix) {
   if (/^[^/]/.test(rule.keyPointer)) {
     throw invalid(`${prefix}deduplication.key_pointer`, "use a JSON pointer, such as /host");
   }
+  if (rule.key && rule.keyPointer) throw invalid(`${prefix}deduplication.key`, "cannot be combined with key_pointer");
 }
 
 /** @param {api.Job} job @param {string} prefix */
@@ -61,12 +57,8 @@ function checkRequest(request, job, prefix) {
   }
   const own = request.deduplication ?? NO_RULE;
   checkRule(ruleOf(request, job), prefix);
-  if (own.keyPointer && request.dedupKey) {
-    throw invalid(`${prefix}deduplication.key_pointer`, "cannot be combined with dedup_key");
-  }
-  const hasKey = own.keyPointer || request.dedupKey || hasRule(job);
-  if (!hasKey && ![NO_RULE.conflict, "KEEP", "REFUSE"].includes(own.conflict)) {
-    throw invalid(`${prefix}dedup_key`, "is required");
+  if ((own.key || own.keyPointer) && request.dedupKey) {
+    throw invalid(`${prefix}deduplication.${own.key ? "key" : "key_pointer"}`, "cannot be combined with dedup_key");
   }
   request.children.forEach((child, index) => checkRanges("EnqueueRequest", child, `${prefix}children[${index}].`));
 }
@@ -78,7 +70,7 @@ function checkRequest(request, job, prefix) {
 function ruleOf(request, job) {
   const [rule, inherited] = [{ ...(request.deduplication ?? NO_RULE) }, job?.deduplication ?? NO_RULE];
   if (rule.conflict === NO_RULE.conflict) rule.conflict = inherited.conflict;
-  rule.keyPointer ||= inherited.keyPointer;
+  if (!rule.key && !rule.keyPointer) [rule.key, rule.keyPointer] = [inherited.key, inherited.keyPointer];
   if (needsWindow(rule)) rule.window ??= inherited.window;
   return rule;
 }
@@ -88,15 +80,28 @@ function ruleOf(request, job) {
  * @param {api.EnqueueRequest} request @param {api.Job | undefined} job
  */
 function keyOf(request, job) {
-  const { keyPointer } = ruleOf(request, job);
-  if (request.dedupKey || !keyPointer) return request.dedupKey || (hasRule(job) ? "*" : "");
+  const { conflict, key, keyPointer } = ruleOf(request, job);
+  if (request.dedupKey || key || (!keyPointer && conflict === NO_RULE.conflict)) return request.dedupKey || key;
   let value = contentOf(request.payload, request.contentType);
+  if (!keyPointer) {
+    const text = canonical(value ?? {});
+    return text === "{}" ? "*" : `payload#${createHash("sha256").update(text).digest("hex").slice(0, 32)}`;
+  }
   for (const step of keyPointer.split("/").slice(1)) {
     const name = step.replaceAll("~1", "/").replaceAll("~0", "~");
     const isContainer = typeof value === "object" && value !== null && !Buffer.isBuffer(value);
     value = isContainer && Object.keys(value).includes(name) ? value[name] : null;
   }
   return value === null ? "" : typeof value === "string" ? value : stringify(value, "the key");
+}
+
+/** Returns a text that does not depend on the order of members. @param {any} value @returns {string} */
+function canonical(value) {
+  if (Buffer.isBuffer(value)) return `#${value.toString("hex")}`;
+  if (typeof value !== "object" || value === null) return stringify(value, "the key");
+  if (Array.isArray(value)) return `[${value.map(canonical).join()}]`;
+  const members = Object.keys(value).map((name) => `${JSON.stringify(name)}:${canonical(value[name])}`);
+  return `{${members.sort().join()}}`;
 }
 
 /** @param {api.EnqueueRequest} request */

@@ -42,8 +42,10 @@ def options_of(task: Task[..., Any], backend: Mapping[str, Any]) -> dict[str, An
 def add_pointers(job: api.Job, task: Task[..., Any]) -> None:
     """Turns the parameters that `@job` names into the job's pointers."""
     names, rule = _tasks.key_names.get(task.module_path, {}), job.deduplication
-    if rule.ByteSize() and not rule.key_pointer and _has_parameters(task):
-        names = {"deduplication_key": "*", **names}
+    if rule.ByteSize() and not rule.key_pointer and not rule.key:
+        # The cluster's default key would depend on how a call spells its arguments.
+        has_parameters = bool(_keys.Parameters(task).signature.parameters)
+        names = {"deduplication_key": "*" if has_parameters else [], **names}
     for option, value in names.items():
         try:
             pointer = _keys.Parameters(task).pointer(value)
@@ -53,7 +55,8 @@ def add_pointers(job: api.Job, task: Task[..., Any]) -> None:
             job.concurrency.key_pointer = pointer
             job.concurrency.limit_per_key = job.concurrency.limit_per_key or 1
         elif option == "deduplication_key":
-            rule.key_pointer, rule.conflict = pointer, rule.conflict or rule.KEEP
+            rule.key_pointer = pointer or _keys.NO_ARGUMENTS
+            rule.conflict = rule.conflict or rule.KEEP
         else:
             job.fairness_pointer = pointer
 
@@ -112,10 +115,6 @@ def key_problems(
                         f"the runs of schedule {one.name!r} do not share the {name} of other calls of "
                         f"task {path}: give its payload a string or a number at {pointer!r}",
                     )
-
-
-def _has_parameters(task: Task[..., Any]) -> bool:
-    return bool(_keys.Parameters(task).signature.parameters)
 
 
 def _without_other_spellings(defaults: dict[str, Any], own: dict[str, Any]) -> dict[str, Any]:

@@ -1,8 +1,8 @@
 """Finds the keys of a call by binding it to its function's signature, so that its spelling does not matter.
 
 A job's pointers address the bound call, in which an ordinary parameter is both in `args` and in `kwargs`.
-`/keys/a,b` combines several parameters, and `/keys/*` all of them. The cluster only sees the payload, so
-a request carries its keys. Where the API has no field for a key, the payload is rewritten instead.
+`/keys/a,b` combines several parameters, and `/keys/*` all of them, and `/keys/` none. The cluster only sees the
+payload, so a request carries its keys. Where the API has no field for a key, the payload is rewritten.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from django.tasks import Task
 
 COMBINED = "/keys/"
-ALL_ARGUMENTS = f"{COMBINED}*"
+ALL_ARGUMENTS, NO_ARGUMENTS = f"{COMBINED}*", COMBINED
 _MAX_KEY_BYTES = 256
 _POSITIONAL = Parameter.POSITIONAL_ONLY, Parameter.POSITIONAL_OR_KEYWORD
 _KEYWORD = Parameter.POSITIONAL_OR_KEYWORD, Parameter.KEYWORD_ONLY
@@ -61,8 +61,8 @@ class Parameters:
 
     def can_match(self, pointer: str) -> bool:
         part, name, *rest = _steps(pointer) + [""] * (2 - pointer.count("/"))
-        if not pointer.startswith("/"):
-            return False
+        if not pointer.startswith("/") or pointer == NO_ARGUMENTS:
+            return pointer == NO_ARGUMENTS
         if part == "args" and _is_index(name):
             return int(name) < len(self.positional) or bool(self._names(Parameter.VAR_POSITIONAL))
         if part == "kwargs" and name:
@@ -130,6 +130,8 @@ class Call:
 
     def key(self, pointer: str) -> str:
         """Returns "" if the call has no key there."""
+        if pointer == NO_ARGUMENTS:
+            return "*"
         if pointer == ALL_ARGUMENTS:
             return _short(_canonical(self._distinct))
         if pointer.startswith(COMBINED):
@@ -236,7 +238,7 @@ def set_start(request: api.EnqueueRequest, job: api.Job) -> None:
         bring_start(request)
     elif rule.conflict not in (rule.DEBOUNCE, rule.REFUSE):
         shared = "*" if rule.ByteSize() and not rule.key_pointer else ""
-        if key := request.dedup_key or shared:
+        if key := request.dedup_key or rule.key or shared:
             request.dedup_key = _short(f"{key}@{request.not_before_time.ToJsonString()}")
 
 
