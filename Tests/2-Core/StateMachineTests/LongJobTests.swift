@@ -47,7 +47,7 @@ import Units
     #expect(node.complete(grant).isSuccess && node.finished(id)?.state == .completed)
   }
 
-  enum CutOff: CaseIterable { case sessionLost, sessionClosed, unlisted, interrupted, lost, memory }
+  enum CutOff: CaseIterable { case sessionLost, sessionClosed, unlisted, interrupted, lost }
 
   @Test(arguments: CutOff.allCases, [RetryPolicy.OnLost.unspecified, .fail])
   func attemptThatIsCutOffIsRepeatedUnlessItsJobForbidsIt(
@@ -66,7 +66,6 @@ import Units
       node.propose(.returnLeases, ReturnCommand(leases: [lease]).encoded())
     case .interrupted: node.fail(grant, .interrupted)
     case .lost: node.fail(grant, .lost)
-    case .memory: node.fail(grant, .memory)
     }
     node.tick(after: .seconds(10))
     let again = node.dispatch([node.session("other")])

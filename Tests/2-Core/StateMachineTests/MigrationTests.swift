@@ -98,6 +98,55 @@ import Units
     #expect(first?.job?.stopOnError == nil && first?.rollbackChanges == [])
   }
 
+  /// Each row has an edition, the commands, and the keys that the job and its steps get.
+  @Test(
+    arguments: [
+      (2027, ["stop; copy; start"], [false]), (2027, ["stop\ncopy"], [nil]),
+      (nil, ["a\nb"], [false]),
+      (2027, ["dump | gzip"], [nil]), (nil, ["#!/bin/sh\na\nb"], [nil]),
+      (2027, ["a; b", "c"], [false, nil, nil]), (2027, ["a; b", "c\nd"], [nil, false, nil]),
+      (nil, ["a\nb", "dump | gzip"], [nil, false, nil]),
+    ] as [(UInt32?, [String], [Bool?])])
+  mutating func onlyCommandsThatCouldStopHalfwayKeepContinuing(
+    edition: UInt32?, commands: [String], keys: [Bool?]
+  ) throws {
+    var job = Job(name: "j", command: commands.count == 1 ? commands[0] : "")
+    job.edition = edition
+    job.steps =
+      commands.count == 1
+      ? []
+      : commands.indices.map {
+        FlowStep(name: "s\($0)", needs: $0 == 0 ? [] : ["s0"], command: commands[$0])
+      }
+    job.mayMove = job.steps.isEmpty ? nil : true
+    #expect(apply(job).isSuccess)
+    try raise()
+    let stored = try #require(node.shownJob("j"))
+    #expect([stored.stopOnError] + stored.steps.map(\.stopOnError) == keys)
+    #expect(apply(job).isSuccess == !keys.contains(false))
+    job.stopOnError = true
+    #expect(apply(job).isSuccess)
+  }
+
+  @Test mutating func aStepKeepsContinuingInARunUnderWay() throws {
+    try bench.define("f", ["a", "b:a -- stop; start"]) { $0.edition = 2027 }
+    bench.hanging = ["a"]
+    _ = try bench.start()
+    try bench.run()
+    try raise()
+    bench.release()
+    try bench.run()
+    #expect(try bench.lease("b").launch?.command == "stop; start")
+  }
+
+  @Test mutating func aStepCanOverrideItsJobsWayOfStopping() throws {
+    try raise()
+    try bench.define("f", ["a stop-on-error=false -- x; y", "b -- x; y"])
+    _ = try bench.start()
+    try bench.run()
+    #expect(bench.attempts.map { $0.lease.launch?.command == "x; y" } == [true, false])
+  }
+
   @Test mutating func aRunUnderWayFinishesByItsOwnRules() throws {
     try bench.define("sub", ["one"])
     try bench.define("f", ["a", "x=sub:a retries=1", "c when=always"])

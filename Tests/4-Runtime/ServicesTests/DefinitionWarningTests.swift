@@ -66,28 +66,13 @@ import Units
   }
 
   @Test(arguments: [
-    "reboot", "apt-get -y upgrade && sudo -n /sbin/reboot -f", "shutdown -r +1 'for updates'",
-    "(sleep 5; systemctl --no-block reboot) >/dev/null 2>&1 &", "reboot >/dev/null 2>&1 # it's due",
-    "if [ -e /run/reboot-required ]; then reboot; fi", "# it's due\nsudo \\\n  reboot",
+    (["a", "b", "c"], false), (["a", "b:a", "c:a"], false), (["a", "b:a", "c needs=none"], false),
+    (["a", "b:a", "c"], true), (["a needs=none", "c"], true),
   ])
-  func aVisibleRebootMustBeExpected(command: String) {
-    let job = Job(command: command)
-    #expect(warnings(job).map(\.code) == [.rebootNotExpected])
-    #expect(warnings(job) { $0.expectReboot = true } == [])
-    #expect(warnings(job) { $0.retry = RetryPolicy(onLost: .fail) } == [])
-    let steps = [FlowStep(name: "a", command: "x"), FlowStep(name: "b", command: command)]
-    let flow = Job(steps: steps)
-    #expect(warnings(flow).map { $0.message.prefix(9) } == ["step 'b':"])
-    #expect(warnings(flow) { $0.steps[1].expectReboot = true } == [])
-  }
-
-  @Test(arguments: [
-    "last reboot", "ssh db1 'sync; reboot'", #"echo "a \"; reboot""#, "x # then; reboot",
-    "shutdown -c", "systemctl status reboot", "case $1 in\nreboot) x;;\nesac", "./reboot-check",
-    "cat <<E\nreboot required\nE",
-  ])
-  func mentioningARebootIsNoReboot(command: String) {
-    #expect(warnings(Job(command: command)) == [])
+  func savingAFlowWithNeedsNamesTheStepsThatStartAtOnce(steps: [String], warns: Bool) throws {
+    let found = warnings(Job(steps: try steps.map { try FlowStep(parsing: $0 + " -- x") }))
+    #expect(found.map(\.code) == (warns ? [.stepsStartAtOnce] : []))
+    #expect(found.allSatisfy { $0.message.hasPrefix("steps 'a', 'c': they start at once") })
   }
 
   @Test func workspacesThatCannotBeUsed() throws {

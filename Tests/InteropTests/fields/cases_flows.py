@@ -62,6 +62,9 @@ STEP_TESTS = {
     "condition": ETL,
     "user environment launcher launcher_options": OWN_SETTINGS,
     "keep_background": PARTS + "only_the_step_that_asks_keeps_its_background_processes",
+    "needs_nothing": "StateMachineTests/ListedOrderTests.swift:"
+    "onlyAFlowWithoutNeedsWaitsForItsFirstStep",
+    "stop_on_error": "StateMachineTests/MigrationTests.swift:aStepCanOverrideItsJobsWayOfStopping",
     "expect_reboot": REBOOT,
     "secrets.name secrets.environment secrets.file secrets.descriptor": OWN_SETTINGS,
     "retry_delay": VALUES + "aRetryHasTheStepsDelayAndReplacesItsOutputs",

@@ -21,7 +21,6 @@ struct DefinitionWarnings {
   /// A quick test that excludes most jobs.
   static func mayApply(to job: Job) -> Bool {
     !job.steps.isEmpty || job.successExitCodes.contains(255)
-      || RebootCommand.isMentioned(in: job.command)
   }
 
   mutating func warnings(about job: Job) -> [Warning] {
@@ -89,30 +88,24 @@ struct DefinitionWarnings {
   // MARK: Reboots
 
   private static func reboots(of job: Job) -> [Finding] {
+    guard job.successExitCodes.contains(255) else { return [] }
     // A command without a launcher runs over SSH whenever a run selects an SSH host.
     let commands = (job.steps + [FlowStep(command: job.command)]).filter { !$0.command.isEmpty }
       .map { (step: $0, work: $0.name.isEmpty ? job : job.running(step: $0.name)) }
       .filter { ["", "ssh"].contains($0.work.launcher) && $0.work.isolation != .sandbox }
       .filter { !$0.work.expectReboot }
-    let acceptsLoss = job.successExitCodes.contains(255)
-    let rebooting = commands.filter {
-      job.retry?.onLost != .fail && !acceptsLoss && RebootCommand.isRun(by: $0.step.command)
-    }
     let advice =
       "set expectReboot: true" + (job.steps.isEmpty ? "" : " on the step that reboots")
-      + ((acceptsLoss ? commands : rebooting).allSatisfy(\.work.launcher.isEmpty)
+      + (commands.allSatisfy(\.work.launcher.isEmpty)
         ? "" : ", and use a host from 'clusterctl host add' instead of the launcher")
     return [
       Finding(
-        "expectReboot", acceptsLoss ? commands.map(\.step) : [],
+        "expectReboot", commands.map(\.step),
         """
         255 is a success exit code, so a lost SSH connection counts as a success\
         \(job.steps.isEmpty ? "" : " in every step"), even if it interrupts the command: remove 255; \
         for a reboot, \(advice)
-        """),
-      Finding(
-        "expectReboot", rebooting.map(\.step),
-        "the command reboots its host, so its attempt may be lost and repeated: \(advice)"),
+        """)
     ]
   }
 

@@ -18,12 +18,17 @@ extension LaunchRule {
       "\($0[1]): \($0[2])" + ($0[0].isEmpty ? "" : " on step '\($0[0])'")
     }
     let skips = keys.contains { $0[1] == "when" || $0[1] == "condition" }
+    let needsAdvice = """
+      . A clusterctl or library of release 0.6.0 does not send 'needs: []'. For the listed order, \
+      remove these keys again after one apply
+      """
     return """
       job '\(lines.first?.first ?? "")' has keys from the upgrade that keep its behaviour, and this \
       definition omits them: add \(listed.joined(separator: ", "))\
       \(keys.count > listed.count ? " and the others that 'clusterctl job export' shows" : ""). To \
       change that behaviour, give a key another value\
-      \(skips ? ", or give a step that should run after a success 'when: success'" : "")
+      \(skips ? ", or give a step that should run after a success 'when: success'" : "")\
+      \(keys.contains { $0[1] == "needs" } ? needsAdvice : "")
       """
   }
 

@@ -236,7 +236,11 @@ extension WorkerState {
   // MARK: Draining
 
   mutating func drain(_ until: Monotonic, _ now: Monotonic, _ actions: inout [WorkerAction]) {
-    if drainUntil == nil { actions.append(.note("draining: not accepting new work")) }
+    if drainUntil == nil {
+      let wait =
+        running.isEmpty ? "" : "; waiting for the running attempts, unless you press Ctrl-C"
+      actions.append(.note("draining: not accepting new work" + wait))
+    }
     // A second call may only shorten the time.
     drainUntil = min(drainUntil ?? until, until)
   }

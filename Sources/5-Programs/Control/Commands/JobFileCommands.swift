@@ -148,6 +148,21 @@ struct JobApply: ClusterCommand {
     try await apply(wanted, over: stored, on: cluster)
   }
 
+  /// Files get `needs: []` before the upgrade, but machine version 12 rejects its field, and does not
+  /// need it.
+  private static func forVersion(of cluster: Cluster, _ wanted: [WantedJob]) async -> [WantedJob] {
+    guard wanted.contains(where: { $0.job.steps.contains(where: \.needsNothing) }),
+      let status: ClusterStatus = try? await cluster.read(
+        Methods.ClusterService.getStatus, GetStatusRequest()),
+      status.machineVersion < 13
+    else { return wanted }
+    return wanted.map { one in
+      var one = one
+      for index in one.job.steps.indices { one.job.steps[index].needsNothing = false }
+      return one
+    }
+  }
+
   /// Returns whether the cluster was changed.
   @discardableResult
   func apply(_ wanted: [WantedJob], over known: StoredJobs, on cluster: Cluster) async throws
@@ -165,7 +180,7 @@ struct JobApply: ClusterCommand {
     var stored = known
     // The cluster restores a deleted job of this owner, which is listed only for its live executions.
     stored.jobs = stored.jobs.filter { owner.isEmpty || $1.owner != owner || !$1.isDeleted }
-    let plans = try wanted.map { try JobPlan($0, in: stored) }
+    let plans = try await Self.forVersion(of: cluster, wanted).map { try JobPlan($0, in: stored) }
     let surplus = stored.surplus(of: owner, besides: Set(names))
     let template = ApplyJobsRequest(
       prune: prune, owner: owner, commit: commit, compareOnly: check, orphan: orphan)
