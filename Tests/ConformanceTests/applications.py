@@ -167,14 +167,12 @@ class Applications(Cluster):
         end = datetime.fromisoformat(found["endTime"]).timestamp()
         text = (self.directory / f"{job}.marks").read_text()
         marks = [line.split() for line in text.splitlines()]
-        log = api.ok("GET", f"/executions/{found['id']}/logs").get("lines", [])
         outcome = Outcome(
             found["state"],
             found.get("result"),
             calls=sum(word == "starts" for _, word, _ in marks),
             finished=sum(word == "finishes" and float(at) <= end for _, word, at in marks),
             events=len(api.ok("GET", f"/events/{job}").get("events", [])),
-            warns=any("the result is not stored" in line.get("text", "") for line in log),
         )
         attempts = [int(mark[0]) for mark in marks]
         return outcome, "" if attempts == sorted(attempts) else "two attempts ran at the same time"

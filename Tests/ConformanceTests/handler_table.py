@@ -19,8 +19,6 @@ class Outcome:
     calls: int = 1
     finished: int = 0
     events: int = 0
-    #: Whether the log says that the result is not stored.
-    warns: bool = False
 
 
 @dataclass
@@ -43,7 +41,6 @@ class Row:
 
 
 FAILED, RETRIED = Outcome("FAILED"), Outcome("FAILED", calls=2)
-OMITTED = Outcome(warns=True)
 TIMED_OUT = Outcome("TIMEOUT", calls=2)
 SHORT = {"timeout": "2s", "killGrace": "100ms"}
 KILLED = MODULES, TIMED_OUT, "a module's function has its own process, which is killed"
@@ -62,12 +59,13 @@ ROWS = [
     Row("empty-members", "return None, None", "return Promise.all([1, 2].map(async () => {}))", Outcome(result=[None, None])),
     Row("converted-members", "return {1: (2,)}", "return { 1: [Object(2)], f() {}, u: undefined }", Outcome(result={"1": [2]})),
     Row("half-an-emoji", r"return 'a\ud83c'", r"return 'a\ud83c'", Outcome(result="a\ufffd")),
-    Row("nan", "c.emit(p['event']); return [float('nan')]", "c.emit(p.event); return [NaN]", replace(OMITTED, events=1)),
-    Row("deep", "return json.loads('[' * 65 + ']' * 65)", "return JSON.parse('['.repeat(65) + ']'.repeat(65))", OMITTED),
-    Row("map", None, "return new Map([[1, 2]])", OMITTED),
+    Row("nan", "c.emit(p['event']); return [float('nan')]", "c.emit(p.event); return [NaN]", FAILED),
+    Row("deep", "return json.loads('[' * 65 + ']' * 65)", "return JSON.parse('['.repeat(65) + ']'.repeat(65))", FAILED),
+    Row("map", None, "return new Map([[1, 2]])", FAILED),
+    Row("function", "return len", "return () => 1", FAILED),
     Row("empty-instance", None, "return [new (class {})()]", Outcome(result=[{}])),
-    Row("all-settled", None, "return Promise.allSettled([Promise.reject(new Error('a'))])", OMITTED),
-    Row("promises-inside", None, "return [1].map(() => work(0.2))", replace(OMITTED, finished=1)),
+    Row("all-settled", None, "return Promise.allSettled([Promise.reject(new Error('a'))])", FAILED),
+    Row("promises-inside", None, "return [1].map(() => work(0.2))", replace(FAILED, finished=1)),
     Row("cycle", "a = []; a.append(a); return a", "const a = []; a.push(a); return a", FAILED),
     Row("generator", "return (work(0) for _ in 'a')", "return (function* () { yield work(0); })()", FAILED),
     Row("callback", None, "work(0.2).then(() => done(null, 1))", Outcome(result=1, finished=1), parameters="c, done"),
@@ -88,6 +86,7 @@ ROWS = [
         "failed-branch", "await asyncio.gather(asyncio.to_thread(work, 1.5), fail())", "await Promise.all([work(1.5), Promise.reject(new Error('a'))])",
         replace(RETRIED, finished=2), differs=(("module.js",), RETRIED, KILLED[2]),
     ),
+    Row("cut-off", "asyncio.create_task(asyncio.sleep(60)); await asyncio.sleep(0)", "sleep(6e4).then(() => 1)", FAILED, {"timeout": "4s"}),
     Row("never-awaited", "fail()", None, RETRIED),
     Row(
         "unawaited-and-allowed", "asyncio.create_task(fail(0.2)); await asyncio.sleep(0)", "sleep(200).then(() => null.a)",

@@ -172,7 +172,9 @@ class Commands(unittest.TestCase):
 
     def test_large_output_is_complete_and_leftover_processes_end(self):
         run = Run("sleep 600 & seq 50000; seq 50001 60000 >&2")
-        run.end("COMPLETED")
+        run.end("FAILED")
+        self.assertRegex(run.get()["error"], r"sleep \(\d+\); use 'wait' to wait for them$")
+        Run("setsid sleep 600 & yes | head -n 1").end("COMPLETED")
         self.assertEqual(len([word for word in run.log().split() if word.isdigit()]), 60000)
         self.assertRegex(run.log(), r"left running: sleep \(\d+\)\n")
 

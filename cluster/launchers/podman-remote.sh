@@ -29,6 +29,8 @@ find_left() {
   return 1
 }
 
+find_cut_off() { session_of $$ && keep_in_session "$session"; }
+
 while_waiting() { send_live_reports; }
 
 # Passes SIGTERM on, once. The command's own `kill 0` has reached the sentinel too, unlike an engine's signal.

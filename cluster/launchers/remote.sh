@@ -1,7 +1,8 @@
 # shellcheck shell=sh disable=SC2154
 # Functions that run beside the command, in a container or on an SSH host. The launcher defines $id and
-# $background. The script that follows defines $folder, `while_waiting` and `find_left`, which sets $left to
-# the IDs of the command's processes, and fails if none is left.
+# $background. The script that follows defines $folder, `while_waiting`, `find_left`, which sets $left to
+# the IDs of the command's processes and fails if none is left, and `find_cut_off`, which reduces $left to those
+# in the command's session and fails likewise.
 
 restore_login() {
   unset LC_ALL
@@ -45,6 +46,7 @@ send_outputs() {
 # report_end STATUS clean|kept|left
 report_end() {
   [ ! -f "$folder/outputs" ] || record_lines outputs <"$folder/outputs"
+  [ -z "${cut_off:-}" ] || record cut_off "$cut_off"
   record end "$1 $2"
 }
 
@@ -83,6 +85,21 @@ name_left() {
   printf '%s\n' "${names:-(not visible to this user)}"
 }
 
+# session_of PID: sets $session.
+session_of() {
+  read -r line <"/proc/$1/stat" || return
+  # shellcheck disable=SC2086
+  set -- ${line##*) }
+  session=$4
+}
+
+# keep_in_session ID: removes the processes of other sessions from $left, and fails if none remains.
+keep_in_session() {
+  all=$left left=''
+  for pid in $all; do ! session_of "$pid" || [ "$session" != "$1" ] || left="$left $pid"; done
+  [ -n "$left" ]
+}
+
 # Sets $now in hundredths of a second, and $written to the number of bytes that $left have written.
 measure() {
   read -r now _ </proc/uptime
@@ -109,10 +126,11 @@ outlast_grace() {
 is_interrupted() { [ -e "$folder/interrupted" ] || is_stopped; }
 
 # Treats the processes that outlive the command as a worker does, and sets $state to clean, kept, or left
-# if the caller must kill them. Notes go to standard output, where they do not replace the command's error.
+# if the caller must kill them. $cut_off names those that fail the attempt, because they have not detached
+# themselves. Notes go to standard output, where they do not replace the command's error.
 # shellcheck disable=SC2034
 settle() {
-  state=clean
+  state=clean cut_off=''
   find_left || return 0
   if [ "$background" = keep ] && ! is_interrupted; then
     pause
@@ -130,6 +148,7 @@ settle() {
   fi
   outlast_grace || return 0
   state=left hint=' (to keep such processes, set keepBackground on the job or the step)'
-  ! is_interrupted && [ -z "${is_in_pod:-}" ] || hint=''
+  cut_off=$(find_cut_off && name_left)
+  ! is_interrupted && [ -z "${is_in_pod:-}$cut_off" ] || hint=''
   echo "killing these processes, which were left running: $(name_left)$hint"
 }

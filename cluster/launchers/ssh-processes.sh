@@ -146,3 +146,9 @@ find_left() {
   done
   has_hidden_member || has_writer witness 1
 }
+
+# /proc may hide a member of the command's process group.
+find_cut_off() {
+  read -r _ leader _ <"$folder/session" || return
+  keep_in_session "$leader" || { hides_processes && exists "-$leader"; }
+}

@@ -7,6 +7,7 @@
 record_stream=2
 # How the command's descriptors 3 and 4 reach the worker: as-records, directly or never.
 descriptors_travel=as-records
+background_advice=', or set waitForBackground or keepBackground'
 
 # Prints each argument as a literal word of the POSIX shell, followed by a space.
 quote() {
@@ -136,6 +137,16 @@ read_records() {
   ! has_record result || sed -n 's/^result //p' records >&3
   sed -n 's/^events //p' records >&4
   [ -z "${CARILLON_OUTPUT:-}" ] || sed -n 's/^outputs //p' records >"$CARILLON_OUTPUT"
+  ! has_record cut_off || report_cut_off
+}
+
+# Fails the attempt as a worker does. The command may have left an unfinished line on the descriptor.
+report_cut_off() {
+  local names
+  names=$(sed -n 's/^cut_off //p' records)
+  printf '\n{"unfinished": "%s: %s; %s"}\n' \
+    'killed the background processes that were still running when the command ended' \
+    "${names//[^[:alnum:] _.,:()-]/?}" "use 'wait' to wait for them$background_advice" >&4
 }
 
 # Waits for the client's last output, and sets `status` to its exit status.

@@ -162,7 +162,7 @@ export interface Failure {
   reason: string;
 }
 
-/** An attempt that has completed. The result is masked, and undefined if there is none. */
+/** An attempt that has completed. The result is undefined if there is none. */
 export interface Completion {
   execution: string;
   job: string;

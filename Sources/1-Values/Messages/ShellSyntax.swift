@@ -29,6 +29,7 @@ public struct ShellSyntax {
     defer { depth -= 1 }
     // `command` is the part of the current command that has been read. A statement is an AND-OR list.
     var (command, allowsKeyword, statements, isInStatement) = (Range<Int>?.none, true, 0, false)
+    var runsText = false
     while true {
       skipBlanks()
       let (start, isFirst) = (text.startIndex, command == nil)
@@ -75,9 +76,10 @@ public struct ShellSyntax {
         }
         allowsKeyword = try compound(word)
       }
-      if word == "eval" || isFirst && (word == "." || word == "source") {
+      if isFirst { runsText = ["eval", ".", "source"].contains(word) }
+      if runsText {
         hasSeveralStatements = true
-        hasPipeline = hasPipeline || word == "eval" && text.contains(UInt8(ascii: "|"))
+        hasPipeline = hasPipeline || word?.utf8.contains(UInt8(ascii: "|")) == true
       }
       command = (command?.lowerBound ?? start)..<text.startIndex
       if !isInStatement { (statements, isInStatement) = (statements + 1, true) }
@@ -175,9 +177,13 @@ public struct ShellSyntax {
     try descend()
     defer { depth -= 1 }
     while take(end) == nil {
-      // Shells disagree about whether this is a quotation mark.
-      if end == "}", isQuoted, take("'") != nil { throw Unrecognized() }
-      if end == ")", take("(") != nil {
+      if end == "}", isQuoted, take("'") != nil {
+        // Shells disagree about whether this is a quotation mark, so that must not matter.
+        let inner = try literal(to: "'", allowsEscapes: false).text
+        if inner.contains(where: "}\"`$".utf8.contains) || inner.last == 0x5C {
+          throw Unrecognized()
+        }
+      } else if end == ")", take("(") != nil {
         try skip(to: ")")
       } else {
         try skipPart(isQuoted: isQuoted)

@@ -76,6 +76,8 @@ public struct ImportedJob: Sendable {
     let wrapped = line?.position?.text.job.map(String.init)
     title = wrapped ?? options.readablePrefix + (words.isEmpty ? "job" : words)
     self.job.name = title
+    // Cron goes on after a failure, and a service's script checks its own commands.
+    if job.runsInShell { self.job.stopOnError = false }
     self.job.labels = [Label(Self.setLabel, set)]
     for (index, var schedule) in schedules.enumerated() {
       schedule.overlap = options.overlap ?? schedule.overlap

@@ -84,6 +84,8 @@ struct RunningAttempt {
   /// The process groups that have received SIGTERM.
   var terminatedGroups: Set<Int32> = []
   var survivors: Set<Int32> = []
+  /// The survivors that were in the handler's session.
+  var cutOff = ProcessList()
   /// The time at which the keeper was released. `kept` lists the processes released with it.
   var releasedAt: Monotonic?
   var kept = ProcessList()

@@ -436,6 +436,10 @@ extension SupervisorLoop {
   mutating func killRemaining(_ index: Int) -> Bool {
     if attempts[index].endedAlone { return true }
     let found = remainingProcesses(index)
+    if attempts[index].cutOff.isEmpty {
+      let (pid, working) = (attempts[index].pid, found.compactMap(ProcessTable.entry))
+      attempts[index].cutOff = ProcessList(working.filter { $0.session == pid && $0.pid != pid })
+    }
     groups.kill(attempts[index].start.attempt)
     for pid in found { Kernel.kill(pid, SIGSTOP) }
     for pid in found { Kernel.kill(pid, SIGKILL) }

@@ -374,7 +374,8 @@ struct SupervisorLoop {
           droppedOutput: attempt.dropped([.output, .error]),
           droppedResult: attempt.dropped([.result]),
           droppedEvents: attempt.dropped([.events]),
-          survivorsKilled: UInt32(clamping: attempt.survivors.count), kept: attempt.kept,
+          survivorsKilled: UInt32(clamping: attempt.survivors.count), cutOff: attempt.cutOff,
+          kept: attempt.kept,
           outputs: outputs(of: attempt))))
   }
 

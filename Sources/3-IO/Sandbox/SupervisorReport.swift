@@ -94,6 +94,7 @@ public enum SupervisorReport: Hashable, Sendable {
       writer.integer(end.droppedResult)
       writer.integer(end.droppedEvents)
       writer.integer(end.survivorsKilled)
+      end.cutOff.write(to: &writer)
       end.kept.write(to: &writer)
       writer.flag(end.idleMemory != nil)
       if let memory = end.idleMemory { writer.integer(memory.rawValue) }
@@ -135,7 +136,8 @@ public enum SupervisorReport: Hashable, Sendable {
           droppedOutput: try reader.integer(UInt64.self),
           droppedResult: try reader.integer(UInt64.self),
           droppedEvents: try reader.integer(UInt64.self),
-          survivorsKilled: try reader.integer(UInt32.self), kept: try ProcessList(&reader),
+          survivorsKilled: try reader.integer(UInt32.self), cutOff: try ProcessList(&reader),
+          kept: try ProcessList(&reader),
           idleMemory: try reader.flag() ? ByteCount(reader.integer(UInt64.self)) : nil,
           outputs: try reader.flag() ? reader.bytes() : nil))
     case 6: self = .warning(attempt: try reader.integer(UInt64.self), message: try reader.text())
@@ -182,6 +184,8 @@ public struct HandlerExit: Hashable, Sendable {
   public var droppedEvents: UInt64
   /// The number of processes that were killed after the handler itself had ended.
   public var survivorsKilled: UInt32
+  /// Those of them that were still in the handler's session. The others had detached themselves.
+  public var cutOff: ProcessList
   /// The processes that keep running (`HandlerStart.keepsBackground`).
   public var kept: ProcessList
   /// The memory of the process, if it now waits for a `HandlerCall`. Its exit gets another report.
@@ -197,7 +201,8 @@ public struct HandlerExit: Hashable, Sendable {
     cpu: TimeSpan = .zero,
     wall: TimeSpan = .zero, peakMemory: ByteCount = .zero, droppedOutput: UInt64 = 0,
     droppedResult: UInt64 = 0, droppedEvents: UInt64 = 0, survivorsKilled: UInt32 = 0,
-    kept: ProcessList = ProcessList(), idleMemory: ByteCount? = nil, outputs: Bytes? = []
+    cutOff: ProcessList = ProcessList(), kept: ProcessList = ProcessList(),
+    idleMemory: ByteCount? = nil, outputs: Bytes? = []
   ) {
     self.attempt = attempt
     self.reason = reason
@@ -210,6 +215,7 @@ public struct HandlerExit: Hashable, Sendable {
     self.droppedResult = droppedResult
     self.droppedEvents = droppedEvents
     self.survivorsKilled = survivorsKilled
+    self.cutOff = cutOff
     self.kept = kept
     self.idleMemory = idleMemory
     self.outputs = outputs

@@ -49,8 +49,8 @@ public struct HandlerContext: Sendable {
     try JSONCoding.decode(running.lease.config, as: "config")
   }
 
-  /// Returns the value of one of the job's secrets. The value is masked in logs, results, events
-  /// and errors.
+  /// Returns the value of one of the job's secrets. The value is masked in logs and errors. A result
+  /// or an event that contains it fails the attempt.
   public func secret(_ name: String) throws -> String {
     String(decoding: try secretBytes(name), as: UTF8.self)
   }

@@ -144,18 +144,13 @@ struct MergeTests {
     }
   }
 
-  @Test func aServiceScriptIsNotStoppedAtItsFirstFailedCommand() throws {
-    var result = try Import(service: "ExecStart=/bin/false\nExecStopPost=/bin/true")
-    #expect(result.all.map(\.stopOnError) == [false])
+  @Test func anImportedCommandIsNotStoppedAtItsFirstFailure() throws {
+    let result = try Import(service: "ExecStart=/bin/false\nExecStopPost=/bin/true")
+    #expect(try (result.all + Import().all).map(\.stopOnError) == [false, false])
     let manifest = ImportManifest.manifests(of: result.jobs)[0]
     #expect(manifest.value(at: "/capabilities/jobs/handlers/0/stopOnError") == .bool(false))
-
-    // A service of one command needs no script until it gains a second one.
-    let plain = try Import()
-    #expect(plain.all.map(\.stopOnError) == [nil])
-    result.assignNames(among: [JobMerge(plain.jobs[0], of: plain).job])
-    let merge = JobMerge(result.jobs[0], of: result)
-    #expect(merge.job.stopOnError == false && merge.mask.contains("stop_on_error"))
+    var cluster = ImportTarget()
+    #expect(cluster.load(Self.backup).map(\.job.stopOnError) == [false])
   }
 
   @Test func anInterruptedImportFinishesItsSchedules() throws {

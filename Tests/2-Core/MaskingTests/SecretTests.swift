@@ -86,17 +86,14 @@ import Units
   }
 
   @Test(arguments: [
-    (#"{ "a": "is hunter2!", "n": 1.50 }"#, #"{ "a": "is ***!", "n": 1.50 }"#),
-    (#"["h\u0075nter2", "\u0075"]"#, #"["***", "\u0075"]"#),
-    ("[-123456.5,12345]", #"["***",12345]"#),
-    (#"{"hunter2":1,"123456":2}"#, #"{"***":1,"***2":2}"#), (#""\nested""#, #""***""#),
-    (#"[{"id":7,"password":"inner"},7]"#, #"[{"id":"***","password":"***"},7]"#),
-    (#"{"password":"Bearer abcdefghij"}"#, #"{"password":"Bearer abcdefghij"}"#),
+    (#"{ "a": "is hunter2!", "n": 1.50 }"#, true), (#"[{"a":["h\u0075nter2"]}]"#, true),
+    ("[-123456.5]", true), (#"{"hunter2":1}"#, true), (#"{"h\u0075nter2":1}"#, true),
+    (#""\nested""#, true), (#"[{"id":7,"password":"inner"},7]"#, true),
+    (#"[12345, "\u0075", "***"]"#, false), (#"{"password":"Bearer abcdefghij"}"#, false),
+    ("", false),
   ])
-  func jsonStaysValid(text: String, expected: String) throws {
+  func findsASecretInJSON(text: String, expected: Bool) {
     let masker = Masker(values: ["hunter2", "123456", "nested", #"{"id": 7, "password": "inner"}"#])
-    let shown = masker.secrets.mask(json: Bytes(text.utf8))
-    #expect(String(decoding: shown, as: UTF8.self) == expected)
-    _ = try JSON(parsing: shown)
+    #expect(masker.secrets.occur(inJSON: Bytes(text.utf8)) == expected)
   }
 }

@@ -46,16 +46,32 @@ import Units
     ("a\nb", true, { $0.launcher = "ssh" }),
     ("a\nb", true, { ($0.edition, $0.stopOnError) = (nil, true) }),
     ("a\nb", false, { $0.edition = nil }), ("a\nb", false, { $0.stopOnError = false }),
-    ("\na; b\n \t\n", false, { _ in }), ("#!/bin/sh\na\nb", false, { _ in }),
+    ("\na; b\n \t\n", true, { _ in }), ("/bin/a 'b; c'\n", false, { _ in }),
+    ("#!/bin/sh\na\nb", false, { _ in }),
     ("a\nb", false, { $0.shell = "/usr/bin/fish" }), ("a\nb", false, { $0.launcher = "http" }),
   ]
 
   @Test(arguments: scripts)
-  func onlySeveralLinesForAPOSIXShellStopOnError(command: String, stops: Bool, change: Change) {
+  func severalStatementsForAPOSIXShellStopOnError(command: String, stops: Bool, change: Change) {
     var (job, lease) = (Job(steps: [FlowStep(name: "s", command: command)], edition: 2027), Lease())
+    job.defaultsVersion = Job.currentDefaults
     change(&job)
     lease.describeProcess(of: job.running(step: "s"))
     #expect(lease.launch?.command == (stops ? "set -e; " : "") + command)
+  }
+
+  @Test(arguments: [("a; b", ""), ("a | b", ""), ("a | b\nc", "set -e; ")])
+  func version12StopsOnlyACommandOfSeveralLines(command: String, prefix: String) {
+    var lease = Lease()
+    lease.describeProcess(of: Job(command: command, edition: 2027))
+    #expect(lease.launch?.command == prefix + command)
+  }
+
+  @Test(arguments: ["", "/bin/dash", "/bin/bash"])
+  func aPipelineKeepsItsLineNumbers(shell: String) throws {
+    let text = Job(command: "a | b\nc", shell: shell).commandThatStopsOnError
+    #expect(text.contains("pipefail") && text.split(separator: "\n").map(\.first).last == "c")
+    #expect(text.count { $0 == "\n" } == 1)
   }
 
   @Test func commandAndHandlerReplaceEachOther() throws {

@@ -35,6 +35,20 @@ import Units
     #expect(FileManager.default.fileExists(atPath: fixture.directory + "/done"))
   }
 
+  @Test(arguments: [true, false])
+  func namesOnlyTheKilledProcessesOfTheHandlersSession(_ controlGroups: Bool) throws {
+    let fixture = try SupervisorFixture(controlGroups: controlGroups)
+    let script = """
+      sleep 600 & (set -m; sleep 600 &); setsid sh -c ': >detached; exec sleep 600' &
+      until [ -e detached ]; do :; done
+      """
+    let attempt = try fixture.start(["/bin/bash", "-c", script]) {
+      $0.limits.finishing = .milliseconds(100)
+    }
+    let end = try fixture.end(of: attempt)
+    #expect(end.survivorsKilled == 3 && end.cutOff.count == 2)
+  }
+
   @Test func handlerWithoutOtherProcessesDoesNotWait() throws {
     let fixture = try SupervisorFixture()
     #expect(try fixture.run("true") { $0.limits.finishing = Self.long }.exitCode == 0)

@@ -37,6 +37,17 @@ import Testing
     #expect(worker.lines.map { $0.text.hasSuffix("on the job or the step)") } == [!isLaunched])
   }
 
+  @Test(
+    arguments: [(0, "sleep (pid 7); use 'wait'"), (24, "or keepBackground"), (2, "exit code 2")]
+      as [(Int32, String)])
+  func killedProcessesOfTheSessionFailTheAttempt(code: Int32, error: String) throws {
+    let exit = HandlerExit(
+      attempt: 5, reason: .exited, exitCode: code, signal: 0, survivorsKilled: 1,
+      cutOff: ProcessList(count: 1, names: ["sleep (pid 7)"]))
+    let failure = try #require(endReport(exit)?.failure)
+    #expect(failure.outcome == .failed && failure.error.contains(error))
+  }
+
   @Test func waitingForBackgroundProcessesIsNoOutput() throws {
     var worker = SimulatedWorker.connected()
     worker.lease(5) { $0.isCommand = true }

@@ -48,22 +48,35 @@ import Units
     #expect(worker.endReports.first?.failure?.error == dots(994) + "***")
   }
 
-  @Test func resultEventsAndProgress() throws {
+  @Test func progressIsMaskedAndPatternsLeaveAResultAlone() throws {
     var worker = worker()
     worker.write(1, .events, #"{"progress":5,"message":"at hunter2-x"}"# + "\n")
     #expect(
       worker.changes == [
         .progress(execution: "E1", token: 1, .init(percent: 5, message: "at ***", line: 1))
       ])
-    worker.write(1, .events, #"{"name":"a.b","key":"hunter2-x","payload":["hunter2-x"]}"#)
-    for part in [#"{"a":"hunt"#, #"er2-x","password":"kept"}"#] { worker.write(1, .result, part) }
+    worker.write(1, .result, #"{"password":"kept"}"#)
     worker.end(1)
+    #expect(try #require(worker.endReports.first).result == Bytes(#"{"password":"kept"}"#.utf8))
+  }
+
+  @Test(
+    arguments: [
+      (.result, #"{"a":"hunter2-x_logs"}"#), (.result, "hunter2-x"),
+      (.events, #"{"name":"hunter2-x!"}"#), (.events, #"{"name":"a","key":"hunter2-x"}"#),
+      (.events, #"{"name":"a","payload":["h\u0075nter2-x"]}"#),
+      (.events, #"{"hold":{"scope":"key","name":"hunter2-x","seconds":1}}"#),
+    ] as [(HandlerStream, String)])
+  func aSecretInAReportFailsTheAttemptWithoutARetry(stream: HandlerStream, text: String) throws {
+    var worker = worker()
+    for character in text { worker.write(1, stream, String(character)) }
+    worker.end(1)
+    #expect(!worker.lines.contains { $0.text.contains("nter2") })
+    worker.acceptLogs()
     let report = try #require(worker.endReports.first)
-    #expect(report.result == Bytes(#"{"a":"***","password":"kept"}"#.utf8))
-    #expect(
-      report.events == [
-        EmittedEvent(name: "a.b", key: "***", payload: Bytes(#"["***"]"#.utf8), line: 2)
-      ])
+    let failure = try #require(report.failure)
+    #expect(failure.error.contains("one of the job's secrets") && !failure.error.contains("nter2"))
+    #expect(failure.retryRequest == .final && report.result.isEmpty && report.events.isEmpty)
   }
 
   @Test func lostAttemptReportsNoUncheckedResult() {

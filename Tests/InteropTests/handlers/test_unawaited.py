@@ -40,6 +40,7 @@ pool = ThreadPoolExecutor(2)
     return 1
 """
 DONE, FAILS, IGNORED, CUT = "is finished", "fails the attempt", "is ignored", "is cut off"
+KILLED = "is killed"
 NEVER = "coroutine 'soon' was never awaited, so it has not run: await it"
 # The language, the outcome, the function's body, and optionally the top level of its file.
 CASES = [
@@ -64,7 +65,11 @@ CASES = [
     ("js", IGNORED, "setTimeout(boom, 5000); setTimeout(mark, 500).unref()"),
     ("js", IGNORED, "const poll = () => setTimeout(poll, 50); poll()"),
     ("js", IGNORED, "new Promise(() => {}).then(mark)"),
-    ("js", IGNORED, "spawn('sleep', ['30'], { stdio: 'ignore' }).unref()"),
+    ("js", IGNORED, "spawn('sleep', ['30'], { stdio: 'ignore', detached: true }).unref()"),
+    ("js", KILLED, "spawn('sleep', ['30'], { stdio: 'ignore' }).unref()"),
+    ("def", KILLED, "subprocess.run('sleep 30 &', shell=True)"),
+    ("def", IGNORED, "subprocess.Popen(['sleep', '30'], start_new_session=True)"),
+    ("def", IGNORED, "idle.submit(int).result()", "idle = ProcessPoolExecutor(1)"),
     ("js", IGNORED, "await sleep(120)", "forever()"),
     ("js", IGNORED, "later(mark)", "export const maxUnawaitedSeconds = 0"),
     ("js", CUT, "forever()", "export const maxUnawaitedSeconds = 0.3"),
@@ -108,11 +113,13 @@ def source(kind, body, top=""):
 
 
 def outcome(end):
-    if end["state"] != "COMPLETED":
-        return FAILS if end["error"] == "boom" else end["error"]
-    return (
-        CUT if "has not ended in time" in end["log"] else DONE if "MARK" in end["log"] else IGNORED
-    )
+    if end["state"] == "COMPLETED":
+        return DONE if "MARK" in end["log"] else IGNORED
+    if "has not ended in time" in end["error"]:
+        return CUT
+    if "killed the background processes" in end["error"]:
+        return KILLED
+    return FAILS if end["error"] == "boom" else end["error"]
 
 
 class SlowPage(BaseHTTPRequestHandler):
@@ -145,7 +152,10 @@ class Functions(Case):
             self.assertEqual(outcome(self.attempt(*source(*case), timeout="4s")), CUT, case)
 
     def test_the_job_can_turn_the_wait_off(self):
-        for case in ("js", "later(boom)"), ("def", "start(later, boom)"):
+        for case in (
+            ("js", "later(boom)"),
+            ("def", "start(later, boom); subprocess.Popen(['sleep', '30'])"),
+        ):
             self.assertEqual(outcome(self.attempt(*source(*case), awaitWork=False)), IGNORED, case)
 
     def test_an_invalid_limit_is_an_error(self):

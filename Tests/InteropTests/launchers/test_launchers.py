@@ -4,13 +4,17 @@ import email.utils
 import itertools
 import json
 import os
+import re
 import signal
 import socket
+import subprocess
 import time
 import unittest
 import urllib.parse
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+import outcomes
 import servers
 from nodes import Cluster, eventually
 from servers import IMAGE, PREFIX, SHARED, TOP, command_lines, containers
@@ -51,12 +55,16 @@ def ssh(**changes):
 class Run:
     """An execution of a new job. SLEEP in the command stands for a process that is easy to find."""
 
-    def __init__(self, command, *flags, values=()):
+    def __init__(self, command, *flags, values=(), job=None):
         number = next(numbers)
         self.job, self.sleep = f"job{number}", f"/bin/sleep {number}"
         if command:
             flags = "--command", command.replace("SLEEP", self.sleep), *flags
-        cluster.ctl("job", "create", self.job, *flags)
+        if job:
+            text = json.dumps(job | {"name": self.job}).replace("SLEEP", self.sleep)
+            cluster.ctl("job", "apply", "-f", "-", stdin=text)
+        else:
+            cluster.ctl("job", "create", self.job, *flags)
         self.id = cluster.ctl("job", "run", self.job, *values, "-o", "name").strip()
 
     def get(self):
@@ -280,6 +288,67 @@ class SSH(Commands, Case):
         worker.wait_for(f"giving up on stopping attempt 1 of execution {run.id}")
         os.kill(run.sleepers().pop(), signal.SIGKILL)
         next(Path("/dev/shm").glob("*/start")).unlink()
+
+
+class Outcomes(Case):
+    def check(self, row, place):
+        places = {"ssh": ssh(), "container": PODMAN, "sandbox": ("--isolation", "sandbox")}
+        flags = *places.get(place, ()), *row.flags, "--secret", "token=TOKEN"
+        if place == "step":
+            step = {"name": "a", "command": row.command} | (
+                {"stopOnError": False} if row.flags else {}
+            )
+            run = Run(
+                "", job={"steps": [step], "secrets": [{"name": "token", "environment": "TOKEN"}]}
+            )
+        else:
+            run = Run(row.command, *flags)
+        found = run.end("COMPLETED" if row.failure is None else "FAILED")
+        if place == "step":
+            listed = cluster.ctl("execution", "list", "--parent", run.id, "-o", "name")
+            run.id = listed.strip()
+            found = run.get()
+        log = run.log()
+        self.assertEqual(" ".join(re.findall(r"^\[(.*)\]$", log, re.M)), row.prints, log)
+        self.assertNotIn(SECRET, f"{found} {log}")
+        self.assertFalse(run.sleepers())
+        if isinstance(row.failure, int):
+            self.assertEqual(found["attempts"][0].get("exitCode"), row.failure, found)
+        elif row.failure:
+            self.assertRegex(found["error"], row.failure)
+
+    def test_a_command_has_the_same_outcome_everywhere(self):
+        cases = itertools.product(outcomes.ROWS, ["worker", "sandbox", "ssh", "container", "step"])
+        with ThreadPoolExecutor(4) as pool:
+            checks = [(case, pool.submit(self.check, *case)) for case in cases]
+        for (row, place), check in checks:
+            with self.subTest(row.command, place=place):
+                check.result()
+
+    def test_a_pipeline_does_not_change_what_the_shell_prints(self):
+        command = r"echo 'a\tb' {c,d} -n; echo -n e f; echo -e 'g\c'; echo; sh -c 'kill $$'"
+        for shell in "/bin/sh", "/bin/dash", "/bin/bash":
+            seen = []
+            for first in "true", "true | true":
+                run = Run(f"{first}; {command}", "--shell", shell)
+                attempt = run.end("FAILED")["attempts"][0]
+                log = cluster.ctl("logs", run.id).replace("Terminated\n", "")
+                seen.append((log, attempt.get("exitCode")))
+            self.assertEqual(seen[0], seen[1], shell)
+
+    def test_a_pipeline_does_not_start_without_a_shell_that_has_pipefail(self):
+        if not subprocess.run(
+            ["dash", "-o", "pipefail", "-c", ":"], capture_output=True
+        ).returncode:
+            self.skipTest("this dash has pipefail")
+        volumes = [
+            f"{path}:{path}:ro" for path in ("/bin/dash", "/lib", "/lib64") if Path(path).exists()
+        ]
+        flags = *PODMAN, "--with", f"volumes={','.join(volumes)}", "--shell", "/bin/dash"
+        run = Run("echo began; true | cat", *flags)
+        self.assertRegex(run.end("FAILED")["error"], "install bash.*stopOnError: false")
+        self.assertNotIn("began", run.log())
+        Run("true | cat", *flags, "--no-stop-on-error").end("COMPLETED")
 
 
 class Requests(Case):

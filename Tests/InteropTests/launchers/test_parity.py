@@ -381,7 +381,6 @@ DIFFERENCES = [
     ({"resources": {"memoryBytes": "1GiB"}}, FAILS + "cannot enforce resource limits"),
     ({"resources": {"memoryBytes": "1GiB", "strict": True}}, FAILS + "'memory'"),
     ({"on": None, "isolation": "sandbox"}, "'far'.* left out: unable to run the job"),
-    ({"successExitCodes": [255]}, "a lost SSH connection counts as a success.*expectReboot"),
 ]
 
 

@@ -103,11 +103,12 @@ class Masking(unittest.TestCase):
                 self.assertIn("garden", done.stdout)
                 self.assertNotIn("garden", masker(secret).text(done.stdout + done.stderr))
 
-    def test_json_stays_valid(self):
-        data = masker("4711", "0815", '{"a": [1]}').json(
-            b'{"4711":147110,"0815":["x4711",{"a":[1]},2]}'
-        )
-        self.assertEqual(json.loads(data), {"***": "***", "***1": ["x***", {"a": ["***"]}, 2]})
+    def test_a_secret_is_found_in_json(self):
+        has_secret = masker("4711", 'a"b\\c', '{"a": [1]}').has_secret
+        for text in '{"4711":1}', "[147110]", '["\\u0034711"]', '"a\\"b\\\\c"', '[{"a":[1]}]':
+            self.assertTrue(has_secret(text.encode()), text)
+        for text in "", '["471", 1, "\\u0034", "***"]', '{"password":"abc"}':
+            self.assertFalse(has_secret(text.encode()), text)
 
     def test_rules(self):
         for rule, marked in [

@@ -128,21 +128,31 @@ class Handlers(Case):
             value = context.secret("db")
             print(value[:3], end="")
             print(value[3:], "pin 4711 password=abc")
-            context.emit("leak.seen", [value], key=value)
-            return throw(ValueError(value)) if context.payload else [value, len(value)]
+            events = {"name": (value,), "payload": ("a", [value]), "key": ("a",)}
+            if context.payload in events:
+                key = value if context.payload == "key" else ""
+                context.emit(*events[context.payload], key=key)
+            return (
+                throw(ValueError(value))
+                if context.payload == "error"
+                else [context.payload and value]
+            )
 
         self.cluster.ctl("secret", "set", "db", stdin="hunter-two")
-        self.client.ensure_consumer("leaks", "leak.*")
         own_output = self.enterContext(contextlib.redirect_stdout(io.StringIO()))
         self.work({"leak": leak})
         ended = self.ended(
-            self.begin("leak", secrets=[{"name": "db"}], masking={"rules": [r"(?<=pin )\d+"]})
+            self.begin("leak", "", secrets=[{"name": "db"}], masking={"rules": [r"(?<=pin )\d+"]})
         )
-        self.assertEqual((ended.result, ended.logs), (b'["***",10]', "*** pin *** password=***\n"))
+        self.assertEqual((ended.result, ended.logs), (b'[""]', "*** pin *** password=***\n"))
         self.assertEqual(own_output.getvalue(), ended.logs)
-        event = next(self.client.consume("leaks")).event
-        self.assertEqual((event.key, event.payload), ("***", ["***"]))
-        failed = self.ended(self.begin("leak", True))
+        self.client.apply_job("leak", secrets=[{"name": "db"}], retries=1, retry={"delay": 0.01})
+        for part in "name", "payload", "key", "result":
+            failed = self.ended(self.begin("leak", part))
+            self.assertIn(f"{part} contains the value of one of the job's secrets", failed.error)
+            self.assertEqual(len(failed.attempts), 1)
+            self.assertNotIn("hunter", str(failed))
+        failed = self.ended(self.begin("leak", "error"))
         self.assertIn("ValueError: ***", failed.logs)
         self.assertNotIn("hunter", str(failed))
 
@@ -226,7 +236,7 @@ class Handlers(Case):
             self.assertEqual((ended.state, len(ended.attempts)), (ended.FAILED, 1))
             self.assertIn(words, ended.error)
 
-    def test_a_result_that_json_dumps_accepts_completes_with_its_follow_ups(self):
+    def test_a_result_that_cannot_be_stored_fails_without_a_retry_or_follow_ups(self):
         def nested(depth):
             return json.loads("[" * depth + "]" * depth)
 
@@ -240,12 +250,16 @@ class Handlers(Case):
         ]
         self.work({"lossy": lambda c: c.enqueue("after-lossy") or cases[c.payload][0]})
         self.client.ensure_job("after-lossy")
+        self.client.apply_job("lossy", retries=1)
         for index, (_, result, problem) in enumerate(cases):
             id = self.begin("lossy", index)
-            self.assertEqual(self.client.result(id, 30), result)
-            warning = problem and f"warning: the result is not stored, because {problem}\n"
-            self.assertEqual(self.ended(id).logs, warning)
-        self.assertEqual(len(list(self.client.executions(job="after-lossy"))), len(cases))
+            if problem:
+                ended = self.ended(id)
+                self.assertTrue(ended.error.endswith(f"as JSON: {problem}"), ended.error)
+                self.assertEqual(len(ended.attempts), 1)
+            else:
+                self.assertEqual(self.client.result(id, 30), result)
+        self.assertEqual(len(list(self.client.executions(job="after-lossy"))), 3)
 
     def test_only_a_completed_attempt_creates_its_follow_ups(self):
         def first(context):

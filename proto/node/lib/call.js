@@ -94,7 +94,12 @@ class Call {
         if (promises.length > 0) await settle(promises);
         // A handler that has blocked the loop gets its abort during the wait, when there may be nothing left to stop.
         wasDone = !this.controller.signal.aborted && Boolean(work?.isIdle());
-        if (work?.isOpen) await this.#finish(work);
+        if (work?.isOpen && !(await this.#finish(work)) && this.#errors.size === 0) {
+          work.close();
+          // A retry would repeat the work, and might run beside it.
+          if (!this.controller.signal.aborted) this.options.noRetry?.();
+          throw new Error(UNFINISHED);
+        }
         return value;
       } catch (error) {
         // The other branches of a failed `Promise.all` must not run beside the retry.
@@ -128,14 +133,13 @@ class Call {
     this.#errors.delete(promise);
   }
 
-  /** @param {Work} work */
+  /** Returns whether the work has ended. @param {Work} work */
   async #finish(work) {
     await nextTurn();
     // The wait must not turn a finished attempt into a timeout. During an overrun, it no longer can.
     const { timeout, mayOverrun } = this.options;
     const limit = mayOverrun && now() > this.deadline ? Infinity : this.deadline - Math.min(1, timeout / 5);
-    const hasEnded = await work.finish(Math.min(now() + MAX_UNAWAITED_SECONDS, limit), () => this.#errors.size > 0);
-    if (!hasEnded && this.#errors.size === 0) this.options.warn(UNFINISHED);
+    return work.finish(Math.min(now() + MAX_UNAWAITED_SECONDS, limit), () => this.#errors.size > 0);
   }
 
   /** The errors are forgotten, because a hook may call the handler again. */

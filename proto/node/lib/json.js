@@ -43,31 +43,26 @@ function stringify(value, what, isSorted = false) {
 }
 
 /**
- * Like `JSON.stringify`, but names the first part that would be lost or distorted. The handler has done its work, so
- * this throws only where `JSON.stringify` does.
+ * Like `JSON.stringify`, but throws if a part other than a method would be lost or distorted.
  * @param {unknown} value
- * @param {(bytes: Uint8Array) => boolean} hasSecret Masking would not recognize bytes that are written as numbers.
- * @returns {{ text?: string, loss?: string }}
+ * @param {(bytes: Uint8Array) => boolean} hasSecret Checks bytes, because they are written as numbers.
  */
 function stringifyResult(value, hasSecret) {
   const ancestors = new Set();
   const wellFormed = (/** @type {string} */ text) => JSON.stringify(text.replace(LONE_SURROGATE, "\ufffd"));
-  /** @type {string | undefined} */
-  let loss;
 
   /** @param {any} given @param {string} key @param {string} path @returns {string | undefined} */
   function write(given, key, path) {
     let item = typeof given?.toJSON === "function" ? given.toJSON(key) : given;
     if (isBoxedPrimitive(item)) item = /** @type {object} */ (item).valueOf();
-    if (item === undefined || typeof item === "function" || typeof item === "symbol") return undefined;
-    if (ancestors.has(given)) {
-      throw new TypeError(`the result is not JSON serializable: ${path} is a circular reference`);
-    }
-    let kind = item === null && isDate(given) ? "an invalid date" : lossyKind(item);
+    const isCode = typeof item === "function" || typeof item === "symbol";
+    if (item === undefined || (isCode && path)) return undefined;
+    let kind = item === null && isDate(given) ? "an invalid date" : isCode ? unfitKind(item) : lossyKind(item);
+    if (ancestors.has(given)) kind = "a circular reference";
     if (given instanceof Uint8Array && hasSecret(given)) kind = "binary data with a secret";
     const isContainer = typeof item === "object" && item !== null;
     if (isContainer && ancestors.size >= MAX_DEPTH) kind ||= `nested more than ${MAX_DEPTH} levels deep`;
-    if (kind) return void (loss ??= `${path || "it"} is ${kind}`);
+    if (kind) throw new TypeError(`the result is not JSON serializable: ${path || "it"} is ${kind}`);
     if (!isContainer) return typeof item === "string" ? wellFormed(item) : scalar(item);
     ancestors.add(given);
     const member = (/** @type {string} */ name) => {
@@ -81,8 +76,7 @@ function stringifyResult(value, hasSecret) {
     return text;
   }
 
-  const text = write(value, "", "");
-  return loss ? { loss } : { text };
+  return write(value, "", "");
 }
 
 /** Names the kind of a value whose content `JSON.stringify` would lose. @param {any} item */

@@ -32,6 +32,8 @@ export interface CallOptions {
   mayOverrun?: boolean;
   /** Whether the call includes the work that the handler has not awaited. */
   awaitWork?: boolean;
+  /** Called before the call fails because such work has not ended in time. */
+  noRetry?(): void;
   /** Throws if the handler's result does not count. The hooks then see the error. */
   check(result: unknown): void;
   warn(text: string): void;

@@ -71,10 +71,15 @@ test("a secret reaches the handler, but no log, progress, result or follow-up", 
     assert.throws(() => enqueue("secretive", { value }), /contains a secret/);
     return [value, value.length];
   }
-  await work(t, { secretive }, { secrets: ["node-key"] });
+  const emitting = ({ secret, emit }) => emit("a", { value: secret("node-key") });
+  await work(t, { secretive, emitting }, { secrets: ["node-key"], retries: 1 });
   const execution = await ended(await client.enqueue("secretive"));
-  assert.deepEqual([execution.result, execution.logs], [["***", 11], "***! { value: '***' }\npassword=***\n"]);
-  assert.doesNotMatch(JSON.stringify(execution), /sesame/);
+  assert.deepEqual([execution.result, execution.logs], [undefined, "***! { value: '***' }\npassword=***\n"]);
+  for (const failed of [execution, await ended(await client.enqueue("emitting"))]) {
+    assert.match(failed.error, /contains the value of one of the job's secrets/);
+    assert.equal(failed.attempts.length, 1);
+    assert.doesNotMatch(JSON.stringify(failed), /sesame/);
+  }
 });
 
 test("a long log keeps its beginning and its end, unless overflow fails the attempt", async (t) => {

@@ -87,7 +87,7 @@ test("a burst runs all that follows, maxAttempts starts no more, and the events 
   await assert.rejects(worker.run({ maxAttempts: 0 }), /1 or more/);
 });
 
-test("the promises in a result are awaited, and a result that cannot be stored keeps its follow-ups", async () => {
+test("the promises in a result are awaited, and a result that cannot be stored fails the attempt", async () => {
   const sent = [];
   await client.applyJob("following");
   const send = (n) => sleep(n).then(() => (n ? sent.push(n) : assert.fail("declined")));
@@ -96,9 +96,8 @@ test("the promises in a result are awaited, and a result that cannot be stored k
     rejected: () => [0, 50].map(send),
     generator: () => (function* () {})(),
   }, {}, (worker) => worker.on("failed", ({ job }) => job === "rejected" && sent.push("failed")));
-  const warning = "warning: the result is not stored, because /a/0 is a promise: await it\n";
-  assert.deepEqual([mapped.state, mapped.result, mapped.logs], ["COMPLETED", undefined, warning]);
-  assert.equal((await client.call("ListExecutions", { job: "following" })).executions.length, 2);
+  assert.equal(mapped.error, "the result is not JSON serializable: /a/0 is a promise: await it");
+  assert.equal((await client.call("ListExecutions", { job: "following" })).executions.length, 0);
   assert.deepEqual([rejected.error, sent], ["declined", [50, "failed"]]);
   assert.match(generator.error, /returned a generator/);
 });
@@ -137,8 +136,8 @@ test("the wait for a handler's work ends before its timeout", async (t) => {
   let timer;
   t.after(() => clearTimeout(timer));
   const { endless } = await burst({ endless: (_, n) => void (timer = setInterval(() => n, 50)) }, { timeout: 1.5 });
-  assert.equal(endless.state, "COMPLETED");
-  assert.match(endless.logs, /has not ended in time/);
+  assert.equal(endless.state, "FAILED");
+  assert.match(endless.error, /has not ended in time/);
 });
 
 // The test runner handles uncaught errors itself, so these handlers need their own process.

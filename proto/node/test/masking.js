@@ -28,8 +28,8 @@ test("JSON stays valid", () => {
   const own = masker(["4711", "nested"], { rules: ["pin-\\S+"] });
   assert(cases.length > 9);
   for (const [, text, masked] of cases) assert.equal(own.text(text), masked);
-  const big = 2n ** 64n;
-  assert.equal(own.json(`{"4711":147110,"nested":["x4711",${big}]}`), `{"***":"***","***1":["x***",${big}]}`);
+  for (const text of ['{"4711":1}', "[147110]", '["\\u0034711"]']) assert(own.hasSecretInJSON(text), text);
+  assert(!own.hasSecretInJSON('["471", 1, "\\u0034", "pin-1"]'));
 });
 
 test("a secret is found however it is printed", () => {

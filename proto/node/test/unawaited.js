@@ -81,7 +81,7 @@ async function check(cases, options) {
   const seconds = (performance.now() - start) / 1000;
   for (const [index, [expected, body]] of cases.entries()) {
     const { error, logs } = await client.execution(ids[index], { logs: true });
-    const outcome = error || (/not ended in time/.test(logs) ? "cut" : /MARK/.test(logs) ? "done" : "ignored");
+    const outcome = /not ended in time/.test(error) ? "cut" : error || (/MARK/.test(logs) ? "done" : "ignored");
     if (outcome !== expected) console.log(`${body}: ${outcome}`);
   }
   if (seconds > 8) console.log(`the cases took ${seconds} s`);

@@ -35,15 +35,18 @@ test("a result is written as JSON.stringify writes it, unless that would lose a 
   silent.push(new (class {})());
   const converted = [{ toJSON: (key) => key }, { toJSON() {} }, Buffer.from("a"), new Float32Array(1), nested(62)];
   for (const part of [...silent, ...converted]) {
-    for (const value of [part, { a: [part], b: part }]) assert.deepEqual(write(value), { text: JSON.stringify(value) });
+    const value = { a: [part], b: part };
+    assert.equal(write(value), JSON.stringify(value));
+    if (["function", "symbol"].includes(typeof part)) assert.throws(() => write(part), /it is a /);
+    else assert.equal(write(part), JSON.stringify(part));
   }
-  assert.equal(write({ "\ud83c": ["\udc80🎉", 2n ** 64n] }).text, '{"\ufffd":["\ufffd🎉",18446744073709551616]}');
+  assert.equal(write({ "\ud83c": ["\udc80🎉", 2n ** 64n] }), '{"\ufffd":["\ufffd🎉",18446744073709551616]}');
   const containers = [new Map([[1, 2]]), new Set([1]), new Response("a"), Buffer.from("secret"), nested(63)];
   const others = [NaN, Object(-Infinity), /a/, Object.assign(new Error(), { code: 1 }), new Date(NaN)];
   for (const value of [...containers, ...others, Promise.resolve()]) {
-    assert.match(write({ a: [value] }).loss, /^\/a\/0[/0]* is /);
+    assert.throws(() => write({ a: [value] }), /: \/a\/0[/0]* is /);
   }
-  const circle = { lossy: NaN };
+  const circle = {};
   circle.self = circle;
   assert.throws(() => write(circle), /\/self is a circular reference/);
 });

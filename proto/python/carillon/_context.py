@@ -182,25 +182,33 @@ class Context(Generic[Payload, Config]):
         not_before: datetime | None = None,
     ) -> None:
         """Publishes an event when the attempt completes. A failed attempt publishes no events."""
-        masker = self._attempt.masker
-        if not isinstance(name, str) or not re.fullmatch(
-            r"[\w-]+([.:][\w-]+)*", masker.secrets(name), re.ASCII
-        ):
+        if isinstance(name, str):
+            self._reject_secret(encode(name, "name"), "the event's name")
+        if not isinstance(name, str) or not re.fullmatch(r"[\w-]+([.:][\w-]+)*", name, re.ASCII):
             raise ValueError(
                 f"invalid event name {name!r}: use letters, digits, '_' and '-', separated by dots or colons"
             )
         event = api.EventDraft(
             name=name,
-            payload=masker.json(encode(payload, f"the payload of {name}")),
-            key=masker.secrets(str(key)),
+            payload=encode(payload, f"the payload of {name}"),
+            key=str(key),
             not_before_time=timestamp(not_before, "not_before"),
         )
+        self._reject_secret(event.payload, "the event's payload")
+        self._reject_secret(encode(event.key, "key"), "the event's key")
         size = self._event_bytes + event.ByteSize()
         if len(self._events) >= _MAX_EVENTS or size > _MAX_EVENT_BYTES:
             raise ValueError(f"an attempt can emit at most {_MAX_EVENTS} events, or 4 MiB in total")
         self._attempt.activity += 1
         self._event_bytes = size
         self._events.append(event)
+
+    def _reject_secret(self, data: bytes, what: str) -> None:
+        try:
+            self._attempt.masker.reject_secrets(data, what)
+        except ValueError:
+            self.no_retry()  # A retry would repeat the handler's work, and fail in the same way.
+            raise
 
     def enqueue(self, job: str, payload: Any = None, **options: Unpack[EnqueueOptions]) -> None:
         """Enqueues a follow-up execution when the attempt completes. A failed attempt enqueues none."""
@@ -235,7 +243,8 @@ class Context(Generic[Payload, Config]):
         """
         if scope not in ("key", "job", "queue", "pool"):
             raise ValueError(f"invalid hold scope {scope!r}: use key, job, queue or pool")
-        name = self._attempt.masker.secrets(str(name))
+        name = str(name)
+        self._reject_secret(encode(name, "name"), "the hold")
         self._retry = {"hold": api.Hold(scope=scope.upper(), name=name, span=_delay(seconds, 1))}
 
     def _convert(self, payload: type[Payload], config: type[Config]) -> None:
@@ -255,7 +264,7 @@ def _reject_secrets(request: api.EnqueueRequest, masker: Masker) -> None:
     if request.content_type in ("", "application/json"):
         parts["payload"] = request.payload
     for name, data in parts.items():
-        if decode(masker.json(data), "") != decode(data, ""):
+        if masker.has_secret(data):
             raise ValueError(
                 f"the follow-up {request.job!r} has a secret in its {name}: "
                 'add the secret to that job\'s "secrets" instead'

@@ -62,7 +62,7 @@ class FakeCluster:
         if isinstance(outcome, BaseException):
             execution.state, execution.error = api.Execution.FAILED, str(outcome)
         else:
-            execution.result = dumps_result(outcome)[0]
+            execution.result = dumps_result(outcome)
             execution.state = api.Execution.COMPLETED
 
     def holders(self, job: str, key: str) -> list[api.Execution]:

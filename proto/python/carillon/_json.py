@@ -41,26 +41,19 @@ def dumps(value: Any) -> bytes:
     return _text(value, _ENCODER).encode()
 
 
-def dumps_result(value: Any) -> tuple[bytes, str]:
-    """Returns a handler's result, or no bytes and a warning for the log if the result cannot be stored.
-
-    The handler has done its work, so this raises an exception only where `json.dumps` would.
-    """
+def dumps_result(value: Any) -> bytes:
+    """Returns a handler's result, or raises an exception that names the part that cannot be stored."""
     if value is None:
-        return b"", ""
+        return b""
     text = _text(value, _LENIENT_ENCODER)
     is_suspect = "NaN" in text or "Infinity" in text
     if is_suspect or text.count("[") + text.count("{") > _MAX_DEPTH:
-        problem = _unstorable(json.loads(text), 1)
-        if problem:
-            return (
-                b"",
-                f"warning: the result is not stored, because {problem[0] or 'it'} is {problem[1]}",
-            )
+        if problem := _unstorable(json.loads(text), 1):
+            raise ValueError(f"{problem[0] or 'it'} is {problem[1]}")
     try:
-        return text.encode(), ""
+        return text.encode()
     except UnicodeEncodeError:  # A lone surrogate becomes U+FFFD.
-        return text.encode("utf-16", "surrogatepass").decode("utf-16", "replace").encode(), ""
+        return text.encode("utf-16", "surrogatepass").decode("utf-16", "replace").encode()
 
 
 def _unstorable(value: Any, depth: int) -> tuple[str, str] | None:

@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from typing import Any
 
 MAX_SECONDS = 10
-UNFINISHED = "warning: the handler has returned, but some of its work has not ended in time"
+UNFINISHED = "the handler has returned, but some of its work has not ended in time"
 _MAX_FAILURES = 100
 
 current: contextvars.ContextVar[Work | None] = contextvars.ContextVar("carillon_work", default=None)
@@ -33,10 +33,10 @@ class Work:
         self,
         is_awaited: bool,
         deadline: float = float("inf"),
-        warn: Callable[[str], object] = print,
+        no_retry: Callable[[], object] = lambda: None,
     ) -> None:
         """`deadline` is a time of `time.monotonic`. Without `is_awaited`, the work is only recorded."""
-        self.is_awaited, self._deadline, self._warn = is_awaited, deadline, warn
+        self.is_awaited, self._deadline, self._no_retry = is_awaited, deadline, no_retry
         self.is_open = True
         #: Whether the handler's own code has ended, so that a cancellation could only spoil its outcome.
         self.has_ended = False
@@ -76,22 +76,28 @@ class Work:
         if self.never_awaited:
             raise RuntimeError(self.never_awaited)
 
-    async def finish(self) -> None:
-        """Waits for the work, but never so long that the attempt times out. Then calls `check`."""
-        self._deadline = min(self._deadline, time.monotonic() + MAX_SECONDS + 1)
-        while self.is_awaited and self.is_busy:
-            is_late = time.monotonic() >= self._deadline - 1
+    async def finish(self, has_failed: bool = False) -> None:
+        """Waits for the work, and calls `check`. Unfinished work fails a handler that has not failed."""
+        end = time.monotonic() + wait_seconds(MAX_SECONDS, self._deadline - time.monotonic())
+        while self.is_awaited and self.is_busy and time.monotonic() < end:
             await sys.modules["asyncio"].sleep(0.002)
-            if is_late and self.is_busy:
-                self._warn(f"{UNFINISHED}: await it, or set await_work=False on the job\n")
-                for future in self.futures:
-                    future.carillon_waited = True
+        is_unfinished = self.is_awaited and self.is_busy
+        for future in self.futures if is_unfinished else ():
+            future.carillon_waited = True
         self.check()
+        if is_unfinished and not has_failed:
+            self._no_retry()  # A retry would repeat the work, and might run beside it.
+            raise RuntimeError(f"{UNFINISHED}: await it, or set await_work=False on the job")
 
     def close(self) -> None:
         """Leaves any further exceptions to asyncio, which logs them when their tasks are freed."""
         self.is_open, self._failed = False, []
         self.futures.clear()
+
+
+def wait_seconds(limit: float, remaining: float) -> float:
+    """Returns how long to wait for work, so that the wait does not cause the attempt's timeout."""
+    return min(limit, remaining - min(1, remaining / 5)) if remaining > 0 else limit
 
 
 def _has_unseen_exception(future: Any) -> bool:

@@ -171,7 +171,7 @@ class _Fake(_client._BaseClient):
             if context._retry.keys() & {"snooze", "hold"}:
                 execution.state = api.Execution.DELAYED
                 return
-            size = 0 if isinstance(value, BaseException) else len(dumps_result(value)[0])
+            size = 0 if isinstance(value, BaseException) else len(dumps_result(value))
             if size > _DEFAULT_RESULT_BYTES:
                 limit = f"{_DEFAULT_RESULT_BYTES >> 20} MiB"
                 raise ValueError(f"the result is {size} bytes, which exceeds the limit of {limit}")

@@ -254,7 +254,8 @@ def pauses_for_work(context: Context, seconds: float) -> Any:
     if not (work and seconds):
         return ()
     if work.has_work() and context.deadline:
-        seconds = min(seconds, context.deadline.timestamp() - work.time.time() - 1)
+        remaining = context.deadline.timestamp() - work.time.time()
+        seconds = work.carillon_tasks.wait_seconds(seconds, remaining)
     return work.pauses(seconds, lambda: context._is_stopped or has_signal(context))
 
 
@@ -372,10 +373,7 @@ def encode_result(value: Any) -> bytes:
             return result
     except ValueError:
         pass
-    result, warning = __import__("carillon_json").dumps_result(value)
-    if warning:
-        print(warning, file=sys.stderr, flush=True)
-    return result
+    return __import__("carillon_json").dumps_result(value)  # type: ignore[no-any-return]
 
 
 def describe(error: BaseException, root: str, file: str) -> str:
@@ -455,6 +453,8 @@ def flush(own: list[Any]) -> None:
 
 def end(status: int) -> NoReturn:
     """Runs `atexit` handlers but joins no thread, so an idle pool cannot keep the attempt alive."""
+    # Otherwise the handler of `multiprocessing` would wait for the idle processes of an executor.
+    getattr(sys.modules.get("concurrent.futures.process"), "_python_exit", lambda: None)()
     atexit._run_exitfuncs()
     try:
         flush(find_files())

@@ -10,6 +10,7 @@ import sys
 import time
 
 import carillon_tasks
+from carillon_handler import _report
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -144,7 +145,7 @@ def has_work() -> bool:
 
 
 def pauses(seconds: float, is_stopped: Callable[[], bool]) -> Iterable[float]:
-    """Yields how long to sleep until the work has ended. Then raises any exception that it has left."""
+    """Yields how long to sleep until the work has ended. Raises if it has failed, or has not ended."""
     end = time.monotonic() + seconds
     while _count_running() and not is_stopped() and time.monotonic() < end:
         yield 0.005
@@ -156,8 +157,8 @@ def pauses(seconds: float, is_stopped: Callable[[], bool]) -> Iterable[float]:
         if _is_unnoticed(owners):
             raise error
     if is_unfinished and not is_stopped():
-        text = (
+        _report({"final": True})  # A retry would repeat the work that has ended.
+        raise RuntimeError(
             f"{carillon_tasks.UNFINISHED}: wait for it, or set MAX_UNAWAITED_SECONDS in the file "
             "(0 ends such work at once)"
         )
-        print(text, file=sys.stderr, flush=True)

@@ -64,15 +64,12 @@ function toJSON(value, what) {
   });
 }
 
-/** The function has done its work, so a result that JSON would distort is omitted instead of rejected. */
+/** Omits the methods of an object, as JSON.stringify does. Any other loss is an error. */
 export function resultToJSON(value) {
   if (types.isGeneratorObject(value)) throw new TypeError("it is a Generator, whose code has not run");
-  let loss;
-  const text = encode(value, (problem, item) => {
-    if (!["function", "symbol"].includes(typeof item)) loss ??= problem;
+  return encode(value, (problem, item) => {
+    if (item === value || !["function", "symbol"].includes(typeof item)) throw new TypeError(problem);
   });
-  if (!loss) return text;
-  write(2, `warning: the result is not stored, because ${loss}\n`);
 }
 
 function unfitKind(item) {

@@ -163,8 +163,9 @@ async function call(handler, context) {
   try {
     value = await (takesCallback(handler) ? callWithCallback(invoke) : invoke());
     // The wait must not turn a finished attempt into a timeout.
-    const remaining = ((context.deadline ?? Infinity) - Date.now()) / 1000 - 1;
-    if (work.seconds) hasEnded = await work.finish(Math.min(work.seconds, remaining), cancellation.signal);
+    const remaining = ((context.deadline ?? Infinity) - Date.now()) / 1000;
+    const seconds = Math.min(work.seconds, remaining - Math.min(1, remaining / 5));
+    if (work.seconds) hasEnded = await work.finish(seconds, cancellation.signal);
   } finally {
     // An unhandled rejection is detected only after the current turn of the event loop.
     await new Promise((resolve) => setImmediate(resolve));
@@ -174,7 +175,8 @@ async function call(handler, context) {
   cancellation.signal.throwIfAborted();
   if (!hasEnded) {
     const advice = `await it, or export maxUnawaitedSeconds from ${file} (0 ends such work at once)`;
-    write(2, `warning: the function has returned, but some of its work has not ended in time: ${advice}\n`);
+    report({ final: true }); // A retry would repeat the work that has ended.
+    throw mistake(`the function has returned, but some of its work has not ended in time: ${advice}`);
   }
   if (Number(process.exitCode)) throw mistake(`the function set process.exitCode to ${process.exitCode}`);
   let result;

@@ -674,26 +674,19 @@ def dumps(value: Any) -> bytes:
     return _text(value, _ENCODER).encode()
 
 
-def dumps_result(value: Any) -> tuple[bytes, str]:
-    """Returns a handler's result, or no bytes and a warning for the log if the result cannot be stored.
-
-    The handler has done its work, so this raises an exception only where `json.dumps` would.
-    """
+def dumps_result(value: Any) -> bytes:
+    """Returns a handler's result, or raises an exception that names the part that cannot be stored."""
     if value is None:
-        return b"", ""
+        return b""
     text = _text(value, _LENIENT_ENCODER)
     is_suspect = "NaN" in text or "Infinity" in text
     if is_suspect or text.count("[") + text.count("{") > _MAX_DEPTH:
-        problem = _unstorable(json.loads(text), 1)
-        if problem:
-            return (
-                b"",
-                f"warning: the result is not stored, because {problem[0] or 'it'} is {problem[1]}",
-            )
+        if problem := _unstorable(json.loads(text), 1):
+            raise ValueError(f"{problem[0] or 'it'} is {problem[1]}")
     try:
-        return text.encode(), ""
+        return text.encode()
     except UnicodeEncodeError:  # A lone surrogate becomes U+FFFD.
-        return text.encode("utf-16", "surrogatepass").decode("utf-16", "replace").encode(), ""
+        return text.encode("utf-16", "surrogatepass").decode("utf-16", "replace").encode()
 
 
 def _unstorable(value: Any, depth: int) -> tuple[str, str] | None:
@@ -1212,7 +1205,8 @@ def pauses_for_work(context: Context, seconds: float) -> Any:
     if not (work and seconds):
         return ()
     if work.has_work() and context.deadline:
-        seconds = min(seconds, context.deadline.timestamp() - work.time.time() - 1)
+        remaining = context.deadline.timestamp() - work.time.time()
+        seconds = work.carillon_tasks.wait_seconds(seconds, remaining)
     return work.pauses(seconds, lambda: context._is_stopped or has_signal(context))
 
 
@@ -1330,10 +1324,7 @@ def encode_result(value: Any) -> bytes:
             return result
     except ValueError:
         pass
-    result, warning = __import__("carillon_json").dumps_result(value)
-    if warning:
-        print(warning, file=sys.stderr, flush=True)
-    return result
+    return __import__("carillon_json").dumps_result(value)  # type: ignore[no-any-return]
 
 
 def describe(error: BaseException, root: str, file: str) -> str:
@@ -1413,6 +1404,8 @@ def flush(own: list[Any]) -> None:
 
 def end(status: int) -> NoReturn:
     """Runs `atexit` handlers but joins no thread, so an idle pool cannot keep the attempt alive."""
+    # Otherwise the handler of `multiprocessing` would wait for the idle processes of an executor.
+    getattr(sys.modules.get("concurrent.futures.process"), "_python_exit", lambda: None)()
     atexit._run_exitfuncs()
     try:
         flush(find_files())
@@ -1577,7 +1570,7 @@ if TYPE_CHECKING:
     from typing import Any
 
 MAX_SECONDS = 10
-UNFINISHED = "warning: the handler has returned, but some of its work has not ended in time"
+UNFINISHED = "the handler has returned, but some of its work has not ended in time"
 _MAX_FAILURES = 100
 
 current: contextvars.ContextVar[Work | None] = contextvars.ContextVar("carillon_work", default=None)
@@ -1592,10 +1585,10 @@ class Work:
         self,
         is_awaited: bool,
         deadline: float = float("inf"),
-        warn: Callable[[str], object] = print,
+        no_retry: Callable[[], object] = lambda: None,
     ) -> None:
         """`deadline` is a time of `time.monotonic`. Without `is_awaited`, the work is only recorded."""
-        self.is_awaited, self._deadline, self._warn = is_awaited, deadline, warn
+        self.is_awaited, self._deadline, self._no_retry = is_awaited, deadline, no_retry
         self.is_open = True
         #: Whether the handler's own code has ended, so that a cancellation could only spoil its outcome.
         self.has_ended = False
@@ -1635,22 +1628,28 @@ class Work:
         if self.never_awaited:
             raise RuntimeError(self.never_awaited)
 
-    async def finish(self) -> None:
-        """Waits for the work, but never so long that the attempt times out. Then calls `check`."""
-        self._deadline = min(self._deadline, time.monotonic() + MAX_SECONDS + 1)
-        while self.is_awaited and self.is_busy:
-            is_late = time.monotonic() >= self._deadline - 1
+    async def finish(self, has_failed: bool = False) -> None:
+        """Waits for the work, and calls `check`. Unfinished work fails a handler that has not failed."""
+        end = time.monotonic() + wait_seconds(MAX_SECONDS, self._deadline - time.monotonic())
+        while self.is_awaited and self.is_busy and time.monotonic() < end:
             await sys.modules["asyncio"].sleep(0.002)
-            if is_late and self.is_busy:
-                self._warn(f"{UNFINISHED}: await it, or set await_work=False on the job\n")
-                for future in self.futures:
-                    future.carillon_waited = True
+        is_unfinished = self.is_awaited and self.is_busy
+        for future in self.futures if is_unfinished else ():
+            future.carillon_waited = True
         self.check()
+        if is_unfinished and not has_failed:
+            self._no_retry()  # A retry would repeat the work, and might run beside it.
+            raise RuntimeError(f"{UNFINISHED}: await it, or set await_work=False on the job")
 
     def close(self) -> None:
         """Leaves any further exceptions to asyncio, which logs them when their tasks are freed."""
         self.is_open, self._failed = False, []
         self.futures.clear()
+
+
+def wait_seconds(limit: float, remaining: float) -> float:
+    """Returns how long to wait for work, so that the wait does not cause the attempt's timeout."""
+    return min(limit, remaining - min(1, remaining / 5)) if remaining > 0 else limit
 
 
 def _has_unseen_exception(future: Any) -> bool:
@@ -1748,6 +1747,7 @@ import sys
 import time
 
 import carillon_tasks
+from carillon_handler import _report
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -1882,7 +1882,7 @@ def has_work() -> bool:
 
 
 def pauses(seconds: float, is_stopped: Callable[[], bool]) -> Iterable[float]:
-    """Yields how long to sleep until the work has ended. Then raises any exception that it has left."""
+    """Yields how long to sleep until the work has ended. Raises if it has failed, or has not ended."""
     end = time.monotonic() + seconds
     while _count_running() and not is_stopped() and time.monotonic() < end:
         yield 0.005
@@ -1894,11 +1894,11 @@ def pauses(seconds: float, is_stopped: Callable[[], bool]) -> Iterable[float]:
         if _is_unnoticed(owners):
             raise error
     if is_unfinished and not is_stopped():
-        text = (
+        _report({"final": True})  # A retry would repeat the work that has ended.
+        raise RuntimeError(
             f"{carillon_tasks.UNFINISHED}: wait for it, or set MAX_UNAWAITED_SECONDS in the file "
             "(0 ends such work at once)"
         )
-        print(text, file=sys.stderr, flush=True)
 
 """###),
 ("check.py", ###"""
@@ -2367,15 +2367,12 @@ function toJSON(value, what) {
   });
 }
 
-/** The function has done its work, so a result that JSON would distort is omitted instead of rejected. */
+/** Omits the methods of an object, as JSON.stringify does. Any other loss is an error. */
 export function resultToJSON(value) {
   if (types.isGeneratorObject(value)) throw new TypeError("it is a Generator, whose code has not run");
-  let loss;
-  const text = encode(value, (problem, item) => {
-    if (!["function", "symbol"].includes(typeof item)) loss ??= problem;
+  return encode(value, (problem, item) => {
+    if (item === value || !["function", "symbol"].includes(typeof item)) throw new TypeError(problem);
   });
-  if (!loss) return text;
-  write(2, `warning: the result is not stored, because ${loss}\n`);
 }
 
 function unfitKind(item) {
@@ -2760,8 +2757,9 @@ async function call(handler, context) {
   try {
     value = await (takesCallback(handler) ? callWithCallback(invoke) : invoke());
     // The wait must not turn a finished attempt into a timeout.
-    const remaining = ((context.deadline ?? Infinity) - Date.now()) / 1000 - 1;
-    if (work.seconds) hasEnded = await work.finish(Math.min(work.seconds, remaining), cancellation.signal);
+    const remaining = ((context.deadline ?? Infinity) - Date.now()) / 1000;
+    const seconds = Math.min(work.seconds, remaining - Math.min(1, remaining / 5));
+    if (work.seconds) hasEnded = await work.finish(seconds, cancellation.signal);
   } finally {
     // An unhandled rejection is detected only after the current turn of the event loop.
     await new Promise((resolve) => setImmediate(resolve));
@@ -2771,7 +2769,8 @@ async function call(handler, context) {
   cancellation.signal.throwIfAborted();
   if (!hasEnded) {
     const advice = `await it, or export maxUnawaitedSeconds from ${file} (0 ends such work at once)`;
-    write(2, `warning: the function has returned, but some of its work has not ended in time: ${advice}\n`);
+    report({ final: true }); // A retry would repeat the work that has ended.
+    throw mistake(`the function has returned, but some of its work has not ended in time: ${advice}`);
   }
   if (Number(process.exitCode)) throw mistake(`the function set process.exitCode to ${process.exitCode}`);
   let result;

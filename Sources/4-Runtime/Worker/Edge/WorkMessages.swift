@@ -165,6 +165,7 @@ extension Grant {
     isLaunched = lease.launch?.launcher.isEmpty == false
     repeatsLostLaunch = isLaunched && lease.launchID == nil
     keepsBackground = lease.launch?.keepBackground ?? false
+    abandonsWork = lease.launch?.environment.contains(Label("CARILLON_AWAIT_WORK", "0")) ?? false
     collectsOutputs = lease.launch?.collectOutputs ?? false
     successExitCodes = lease.launch?.successExitCodes ?? []
     let limits = lease.resources ?? ResourceLimits()

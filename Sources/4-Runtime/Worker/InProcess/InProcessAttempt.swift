@@ -107,7 +107,7 @@ package final class InProcessAttempt: Sendable {
     func isClean(_ one: EnqueueRequest) -> Bool {
       let keys = [one.dedupKey, one.concurrencyKey, one.fairnessKey]
       return (keys + one.labels.flatMap { [$0.key, $0.value] }).allSatisfy { known.mask($0) == $0 }
-        && known.mask(json: one.payload) == one.payload && one.children.allSatisfy(isClean)
+        && !known.occur(inJSON: one.payload) && one.children.allSatisfy(isClean)
     }
     guard isClean(request) else {
       throw HandlerLine.Problem(

@@ -24,6 +24,10 @@ extension WorkerState.Attempt {
 
   private var subject: String { grant.isCommand ? "the command" : "the handler" }
 
+  private var mayKeepProcesses: Bool {
+    grant.isCommand && !grant.isLaunched && surroundings.sandbox == nil
+  }
+
   mutating func noteWaiting(for processes: ProcessList, at wall: Instant, now: Monotonic) {
     hasWaitedForBackground = true
     let hint = grant.isCommand ? " (with keepBackground, the attempt would end now instead)" : ""
@@ -55,9 +59,9 @@ extension WorkerState.Attempt {
     if killed > 0, ended.reason == .exited {
       let what = killed == 1 ? "1 process" : "\(killed) processes"
       let who = grant.isLaunched ? "the launcher" : killed == 1 ? "was" : "were"
-      let mayKeep = grant.isCommand && !grant.isLaunched && surroundings.sandbox == nil
       let hint =
-        mayKeep ? " (to keep such processes, set keepBackground on the job or the step)" : ""
+        mayKeepProcesses && ended.cutOff.isEmpty
+        ? " (to keep such processes, set keepBackground on the job or the step)" : ""
       log.addSystemLine("killed \(what) that \(who) left running\(hint)", at: wall, now: now)
     }
     if !ended.kept.isEmpty {
@@ -100,10 +104,10 @@ extension WorkerState.Attempt {
         }
         failure.retryRequest = nil
       }
-      // Jobs that predate these outcomes list their exit codes as successes or as final.
+      // A job may list the code of such an outcome as final. It is never a success, because the command
+      // may have been cut off.
       let keepsCode = [.disconnected, .interrupted].contains(handlerReport.outcome)
-      let isListed = ended.exitCode != 0 && grant.successExitCodes.contains(ended.exitCode)
-      if let own = handlerReport.outcome, !keepsCode || !isListed {
+      if let own = handlerReport.outcome {
         var (outcome, reason, error) = own.supported(byVersion: clusterVersion).meaning
         let isUnreachable = own == .notStarted && ended.exitCode == LauncherName.unreachableStatus
         if outcome == .lost, grant.repeatsLostLaunch {
@@ -125,6 +129,16 @@ extension WorkerState.Attempt {
       }
       if let unfinished = handlerReport.unfinished {
         return fail(.failed, withProblem(unfinished), "HANDLER_OUTPUT")
+      }
+      // A launcher's own helpers are not the job's work, so a launcher reports this itself.
+      if !ended.cutOff.isEmpty, !grant.isLaunched, !grant.abandonsWork {
+        let error = """
+          killed the background processes that were still running when \(subject) ended: \
+          \(ended.cutOff); use 'wait' to wait for them, or set waitForBackground
+          """
+        if handlerReport.problem != nil { failure.retryRequest = .final }
+        let keep = mayKeepProcesses ? " or keepBackground" : ""
+        return fail(.failed, withProblem(error + keep), "HANDLER_OUTPUT")
       }
       guard let problem = handlerReport.problem else { return nil }
       // The handler has done its work, which a retry would repeat.

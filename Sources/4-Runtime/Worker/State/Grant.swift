@@ -27,6 +27,8 @@ struct Grant: Hashable, Sendable {
   /// Whether the lease predates machine version 11, so that LOST would repeat a command without retries.
   var repeatsLostLaunch = false
   var keepsBackground = false
+  /// Whether the job has `awaitWork: false`, so that the processes which it leaves may be killed.
+  var abandonsWork = false
   /// Whether a later step can receive what the attempt writes to `$CARILLON_OUTPUT`.
   var collectsOutputs = false
   /// The exit codes that count as success, in addition to 0.

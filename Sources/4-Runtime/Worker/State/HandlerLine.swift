@@ -25,6 +25,11 @@ enum HandlerLine: Hashable, Sendable {
   }
 
   private static let maxErrorBytes = 4_000
+  /// A masked value would be wrong without anybody noticing, and the real one must not be stored.
+  static let containsSecret = """
+    contains the value of one of the job's secrets: leave it out, or change the secret if it is a common \
+    word
+    """
 
   /// The member that identifies the kind of a line, and the members that may accompany it.
   private static let kinds: [(String, [String])] = [
@@ -44,6 +49,12 @@ enum HandlerLine: Hashable, Sendable {
       throw Problem("invalid JSON at column \(error.column): \(error.what)")
     }
     guard case .object(let given) = written else { throw Problem("expected a JSON object") }
+    for member in given where ["name", "key", "payload", "hold"].contains(member.key) {
+      guard !masker.secrets.isEmpty, masker.secrets.occur(inJSON: Bytes(member.value.encoded.utf8))
+      else { continue }
+      let part = member.key == "hold" ? "hold" : "event's \(member.key)"
+      throw Problem("the \(part) \(HandlerLine.containsSecret)")
+    }
     let members = given.map { HandlerLine.mask($0, masker) }
     let line = JSON.object(members)
     if isLaunched, let value = line["outcome"] {
@@ -90,9 +101,6 @@ enum HandlerLine: Hashable, Sendable {
       // A handler function's launcher truncates errors itself.
       let start = text.prefix(bytes: 4 * maxErrorBytes)
       member.value = .string(masker.mask(start, isCut: start.utf8.count >= maxErrorBytes))
-    } else if !masker.secrets.isEmpty, ["name", "key", "payload", "hold"].contains(member.key) {
-      let masked = masker.secrets.mask(json: Bytes(member.value.encoded.utf8))
-      member.value = (try? JSON(parsing: masked)) ?? .string(Masker.marker)
     } else if !kinds.contains(where: { $0.0 == member.key || $0.1.contains(member.key) }) {
       member.key = masker.secrets.mask(member.key)
     }

@@ -8,7 +8,7 @@ struct HandlerReport: Sendable {
   var masker = Masker()
   var isLaunched = false
   private(set) var outcome: LauncherOutcome?
-  /// The result, which is empty until `close` has validated and masked it.
+  /// The result, which is empty until `close` has validated it.
   private(set) var result: Bytes = []
   private(set) var events: [EmittedEvent] = []
   var followUps: [EnqueueRequest] = []
@@ -53,11 +53,11 @@ struct HandlerReport: Sendable {
     if droppedResult > 0 {
       refuse("the result exceeds the size limit by \(droppedResult) bytes")
       result = []
+    } else if masker.secrets.occur(inJSON: result) {
+      refuse("the result \(HandlerLine.containsSecret)")
+      result = []
     } else if !result.isEmpty {
-      do {
-        try JSON.validate(result)
-        result = masker.secrets.mask(json: result)
-      } catch {
+      do { try JSON.validate(result) } catch {
         refuse("the result on descriptor 3 is not valid JSON: \(error)")
         result = []
       }

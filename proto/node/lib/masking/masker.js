@@ -1,12 +1,13 @@
 "use strict";
 // Masks secrets and credentials in a handler's output. See docs/guides/masking.md.
 /** @import { MaskingPolicyInput } from "../../api" */
-const { parse, stringify } = require("../json");
 const commands = require("./commands");
 const { LINE, hide } = require("./markers");
 const patterns = require("./patterns");
 const rules = require("./rules");
 const secrets = require("./secrets");
+
+const STRING = /"[^"\\]*(?:\\.[^"\\]*)*"/g;
 
 class Masker {
   #forms;
@@ -48,24 +49,11 @@ class Masker {
     return this.knowsSecrets && !secrets.find(this.#forms, Buffer.from(bytes).toString()).next().done;
   }
 
-  /** Like `secrets`, but keeps the JSON valid. @param {string} text */
-  json(text) {
-    return this.knowsSecrets ? stringify(this.#value(parse(text), false), "the value") : text;
-  }
-
-  /** @param {unknown} value @param {boolean} isSecret @returns {unknown} */
-  #value(value, isSecret) {
-    if (typeof value === "string") return isSecret ? "***" : this.secrets(value);
-    const written = stringify(value, "the value");
-    isSecret ||= this.#forms.has(written);
-    if (typeof value !== "object" || !value) return isSecret || this.secrets(written) !== written ? "***" : value;
-    if (Array.isArray(value)) return value.map((item) => this.#value(item, isSecret));
-    const members = Object.create(null);
-    Object.entries(value).forEach(([key, item], index) => {
-      const shown = this.secrets(key);
-      members[shown in members ? shown + index : shown] = this.#value(item, isSecret);
-    });
-    return members;
+  /** Whether JSON contains a secret, either as it is written or in a decoded string. @param {string} text */
+  hasSecretInJSON(text) {
+    if (!this.knowsSecrets) return false;
+    const escaped = (text.match(STRING) ?? []).filter((one) => one.includes("\\")).map((one) => JSON.parse(one));
+    return [text, ...escaped].some((one) => !secrets.find(this.#forms, one).next().done);
   }
 }
 

@@ -73,9 +73,8 @@ function attempt(payload, { secrets = {}, ...inputs }) {
     ...records,
     emit(name, value, options) {
       methods.emit(name, value, options);
-      const draft = decode("EventDraft", encode("EventDraft", { ...options, name, payload: value }), true);
-      if (draft.payload && !draft.contentType) draft.payload = Buffer.from(masker.json(draft.payload.toString()));
-      records.emitted.push(published({ ...draft, key: masker.secrets(draft.key) }));
+      const draft = encode("EventDraft", { ...options, name, payload: value });
+      records.emitted.push(published(decode("EventDraft", draft, true)));
     },
     enqueue(job, value, options) {
       methods.enqueue(job, value, options);

@@ -32,25 +32,31 @@ class Outcome {
   /** @param {string} name @param {unknown} value @param {{ key?: string, notBefore?: Date }} options */
   emit(name, value, { key = "", notBefore, ...rest }) {
     rejectUnknown(rest);
-    if (typeof name !== "string" || !EVENT_NAME.test(this.masker.secrets(name))) {
+    this.#check(Buffer.from(String(name)), "the event's name");
+    this.#check(Buffer.from(String(key)), "the event's key");
+    if (typeof name !== "string" || !EVENT_NAME.test(name)) {
       const advice = "use letters, digits, '_' and '-', separated by dots or colons";
       throw new TypeError(`invalid event name ${quoted(name)}: ${advice}`);
     }
     const [payload, contentType] = this.#content(value, `the payload of ${name}`);
-    const event = { name, payload, contentType, key: this.masker.secrets(String(key)), notBefore };
+    const event = { name, payload, contentType, key: String(key), notBefore };
     this.#add("events", encode("EventDraft", event));
   }
 
   /** @param {api.EnqueueRequestInput} request */
   enqueue(request) {
     // Masking would give the follow-up another value than the one that was sent. Names are not free text.
-    this.#rejectSecrets(encode("EnqueueRequest", { ...request, job: "", queue: "" }), "the follow-up");
+    if (this.masker.hasSecret(encode("EnqueueRequest", { ...request, job: "", queue: "" }))) {
+      const advice = 'pass its name instead, and add it to the "secrets" of the reading job';
+      throw new Error(`the follow-up contains a secret: ${advice}`);
+    }
     this.#add("enqueues", encode("EnqueueRequest", request));
   }
 
   /** @param {api.Hold_Scope} scope @param {string} name @param {number} span */
   hold(scope, name, span) {
-    this.next = { hold: { scope, name: sendable(this.masker.secrets(name), 4096), span } };
+    this.#check(Buffer.from(name), "the hold");
+    this.next = { hold: { scope, name: sendable(name, 4096), span } };
   }
 
   /** @param {unknown} value @param {(text: string) => void} warn @returns {Report} */
@@ -61,7 +67,7 @@ class Outcome {
       failure("FAILED", this.masker.text(error), reason, { final: true });
     if (this.next.snooze || this.next.hold) return this.#snoozed(warn);
     try {
-      const [result, contentType] = this.#result(value, warn);
+      const [result, contentType] = this.#result(value);
       const size = result?.length ?? 0;
       if (size > this.maxResultBytes) {
         return reject(`the result is ${size} bytes, which exceeds the limit of ${this.maxResultBytes} bytes`);
@@ -88,27 +94,32 @@ class Outcome {
     return failure("SNOOZED", "the handler asked to be run again later", "SNOOZED", this.next);
   }
 
-  /** @param {unknown} value @param {(text: string) => void} warn @returns {[Uint8Array | undefined, string]} */
-  #result(value, warn) {
-    if (value === undefined || isUint8Array(value)) return this.#content(value, "the result");
+  /** @param {unknown} value @returns {[Uint8Array | undefined, string]} */
+  #result(value) {
     if (isGeneratorObject(value)) throw new TypeError("the handler returned a generator: use an async function");
-    const { text, loss } = stringifyResult(value, (bytes) => this.masker.hasSecret(bytes));
-    if (loss) warn(`the result is not stored, because ${loss}`);
-    return [text === undefined ? undefined : Buffer.from(this.masker.json(text)), ""];
+    return this.#content(value, "the result", () => stringifyResult(value, (bytes) => this.masker.hasSecret(bytes)));
   }
 
-  /** @param {unknown} value @param {string} what @returns {[Uint8Array | undefined, string]} */
-  #content(value, what) {
-    if (value === undefined) return [undefined, ""];
-    if (!isUint8Array(value)) return [Buffer.from(this.masker.json(stringify(value, what))), ""];
-    this.#rejectSecrets(value, what);
-    return [value, "application/octet-stream"];
+  /**
+   * @param {unknown} value @param {string} what @param {() => string | undefined} toText
+   * @returns {[Uint8Array | undefined, string]}
+   */
+  #content(value, what, toText = () => stringify(value, what)) {
+    const content = value === undefined || isUint8Array(value) ? value : toText();
+    if (content === undefined) return [undefined, ""];
+    this.#check(content, what);
+    return typeof content === "string" ? [Buffer.from(content), ""] : [content, "application/octet-stream"];
   }
 
-  /** @param {Uint8Array} bytes @param {string} what */
-  #rejectSecrets(bytes, what) {
-    if (!this.masker.hasSecret(bytes)) return;
-    throw new Error(`${what} contains a secret: pass its name instead, and add it to the "secrets" of the reading job`);
+  /**
+   * A masked value would be wrong without anybody noticing, and the real one must not be stored.
+   * @param {Uint8Array | string} content A string is JSON. @param {string} what
+   */
+  #check(content, what) {
+    if (!(typeof content === "string" ? this.masker.hasSecretInJSON(content) : this.masker.hasSecret(content))) return;
+    this.next = { final: true }; // A retry would repeat the handler's work, and fail in the same way.
+    const advice = "leave it out, or change the secret if it is a common word";
+    throw new Error(`${what} contains the value of one of the job's secrets: ${advice}`);
   }
 
   /** @param {"events" | "enqueues"} kind @param {Uint8Array} item */

@@ -102,6 +102,7 @@ class Worker extends Service {
       warn,
       mayOverrun: Boolean(lease.maxOverrun),
       awaitWork: lease.awaitWork,
+      noRetry: context.noRetry,
       // A hook may be a transaction, which must commit only if the result counts.
       check: () => {
         const fate = fateOf(claim);

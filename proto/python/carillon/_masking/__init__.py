@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterable
-from typing import Any
 
 from .. import api
-from .._values import encode
 from . import commands, patterns, rules, secrets
 from .markers import LINE, hide
+
+_STRING = re.compile(r'"[^"\\]*(?:\\.[^"\\]*)*"')
 
 
 class Masker:
@@ -40,23 +41,18 @@ class Masker:
     def secrets(self, text: str) -> str:
         return hide(text, secrets.find(self._forms, text))
 
-    def json(self, data: bytes) -> bytes:
-        """Masks secret values, but not patterns, and keeps the JSON valid."""
-        return encode(self._value(json.loads(data)), "the value") if self._forms and data else data
+    def has_secret(self, data: bytes) -> bool:
+        """Returns whether JSON contains a secret, either as it is written or in a decoded string."""
+        if not (self._forms and data):
+            return False
+        text = data.decode(errors="replace")
+        escaped = (json.loads(one) for one in _STRING.findall(text) if "\\" in one)
+        return any(any(secrets.find(self._forms, one)) for one in (text, *escaped))
 
-    def _value(self, value: Any, is_secret: bool = False) -> Any:
-        if isinstance(value, str):
-            return "***" if is_secret else self.secrets(value)
-        written = encode(value, "the value").decode()
-        is_secret = is_secret or written in self._forms
-        if isinstance(value, list):
-            return [self._value(item, is_secret) for item in value]
-        if isinstance(value, dict):
-            members = {}
-            for place, (key, item) in enumerate(value.items()):
-                shown = self.secrets(key)
-                members[f"{shown}{place}" if shown in members else shown] = self._value(
-                    item, is_secret
-                )
-            return members
-        return "***" if is_secret or self.secrets(written) != written else value
+    def reject_secrets(self, data: bytes, what: str) -> None:
+        """A masked value would be wrong without anybody noticing, and the real one must not be stored."""
+        if self.has_secret(data):
+            raise ValueError(
+                f"{what} contains the value of one of the job's secrets: leave it out, "
+                "or change the secret if it is a common word"
+            )

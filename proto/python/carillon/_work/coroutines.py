@@ -82,7 +82,8 @@ class Coroutines:
                     await cancel_tasks(work, "the failed handler")
                 elif not was_cancelled:
                     with contextlib.suppress(Exception, asyncio.CancelledError):
-                        await work.finish()  # The other branches of a failed `gather` still run.
+                        # The other branches of a failed `gather` still run.
+                        await work.finish(has_failed=True)
                 # A SystemExit that left the task would end the program's loop.
                 return None, error
             finally:

@@ -76,7 +76,7 @@ class Runner:
         attempt.may_roll_back = self.service._may_roll_back
         _traces.adopt(context.traceparent)
         deadline = attempt.start + (seconds(lease.timeout) or math.inf)
-        work = Work(lease.await_work, deadline, partial(attempt.write, stream=api.LogLine.STDERR))
+        work = Work(lease.await_work, deadline, context.no_retry)
         if work.is_awaited:
             watch_coroutines(warnings)
         attempt.wait = partial(self._wait, attempt=attempt)
@@ -203,12 +203,13 @@ def _completion(
         return attempt.failure("FAILED", attempt.masker.text(place + problem), reason, final=True)
 
     try:
-        result, warning = dumps_result(value)
-        result = attempt.masker.json(result)
+        result = dumps_result(value)
     except Exception as error:  # A registered encoder may raise anything.
         return wrong(f"the result cannot be encoded as JSON: {error}", "HANDLER_OUTPUT")
-    if warning:
-        attempt.write(f"{warning}\n", api.LogLine.STDERR)
+    try:
+        attempt.masker.reject_secrets(result, "the result")
+    except ValueError as error:
+        return wrong(str(error), "HANDLER_OUTPUT")
     limit = min(attempt.lease.max_result_bytes or _DEFAULT_RESULT_BYTES, _MAX_REPORT_BYTES)
     if len(result) > limit:
         size = f"{limit} bytes" if limit % (1 << 20) else f"{limit >> 20} MiB"
