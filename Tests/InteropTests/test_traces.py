@@ -266,6 +266,15 @@ class Traces(unittest.TestCase):
         self.assertEqual(process.wait(60), 0)
         self.assertIn(trace, [seen.span.trace_id.hex() for seen in self.seen])
 
+    def test_a_job_cannot_read_the_headers(self):
+        cluster, headers = self.other_cluster(), self.dir / "headers"
+        self.node(cluster, "own", "--traces-endpoint", self.plain.url, "--traces-headers", headers)
+        script = f"cat {headers} || true; echo tried"
+        cluster.ctl("job", "create", "read", "--command", script)
+        ran = cluster.ctl("run", "read", "--follow")
+        self.assertIn("tried", ran.stdout)
+        self.assertNotIn(SECRET, ran.stdout + ran.stderr)
+
     def test_an_unknown_certificate_gets_nothing(self):
         self.node(self.other_cluster(), "wary", "--traces-endpoint", self.secure.url)
         self.logged("wary", "cannot export spans to the collector", "unknown certificate authority")

@@ -1,25 +1,33 @@
 import Units
 
-/// A field that is set, although other fields keep it from having an effect.
+/// A field that is set, although other fields keep it from having the effect that its author expects.
 public struct FieldWithoutEffect: Hashable, Sendable {
   /// The field's path within its message, such as `retry.max_delay`.
-  public let path: String
+  public var path: String
   /// Why the field has no effect, and what to do.
   public let reason: String
+  /// Whether a run would do the wrong thing, and not merely ignore the field.
+  public let isHarmful: Bool
 
-  public init(_ path: String, _ reason: String) {
-    self.path = path
-    self.reason = reason
+  public init(_ path: String, _ reason: String, isHarmful: Bool = false) {
+    (self.path, self.reason, self.isHarmful) = (path, reason, isHarmful)
   }
 
-  public var message: String { "\(path) has no effect: \(reason)" }
+  public var problem: String { "\(isHarmful ? "is unsafe" : "has no effect"): \(reason)" }
+  public var message: String { "\(path) \(problem)" }
+
+  /// A job without a sandbox can always use the network. This field is not among a job's
+  /// `fieldsWithoutEffect`, because a decoded message cannot tell false from absent.
+  public static let deniedNetwork = FieldWithoutEffect("resources.network", needsSandbox)
+  fileprivate static let needsSandbox =
+    "only a sandbox restricts the job; set isolation to sandbox, or remove the field"
 }
 
 extension Job {
   /// The fields that a request may not add to a job, because they have no effect. A stored job can
   /// have them, and keeps them until they are changed.
   public var fieldsWithoutEffect: [FieldWithoutEffect] {
-    var found: [FieldWithoutEffect] = []
+    var found = harmfulFields
     func add(_ path: String, if isIdle: Bool, _ reason: @autoclosure () -> String) {
       if isIdle { found.append(FieldWithoutEffect(path, reason())) }
     }
@@ -30,6 +38,9 @@ extension Job {
     add(
       "approval", if: approval == Approval(),
       "it is empty, so executions would start without approval; set approval.by, or remove it")
+    add(
+      "writable_paths", if: isolation != .sandbox && !writablePaths.isEmpty,
+      FieldWithoutEffect.needsSandbox)
     // Responses show these defaults although nobody has set them, and clients send them back.
     let shown = (retries: UInt32(3), timeout: TimeSpan.minutes(5), maxDelay: TimeSpan.minutes(5))
     if let delay = retry?.delay, let maximum = retry?.maxDelay {
@@ -96,4 +107,56 @@ extension Job {
     }
     return found
   }
+
+  /// The fields with which a run would repeat its work, leave out a step, or use the wrong directory.
+  private var harmfulFields: [FieldWithoutEffect] {
+    var found: [FieldWithoutEffect] = []
+    func add(_ path: String, _ reason: String) {
+      found.append(FieldWithoutEffect(path, reason, isHarmful: true))
+    }
+    func usesWorkspace(_ command: String) -> Bool {
+      let name = "CARILLON_WORKSPACE"
+      return command.utf8.firstRange(of: name.utf8) != nil
+        && CommandNames(command).required.contains(name)
+    }
+    if launcher == "ssh", target?.mode == .all || target?.mode == .count {
+      add("launcher", Job.sshOnManyWorkers)
+    }
+    if target?.stopsInVain == true { add("target.stop_after", Target.noWavesToStop) }
+    let (empty, remedy) = ("$CARILLON_WORKSPACE would be empty", "set workspace: true on the job")
+    if !workspace, usesWorkspace(command) { add("command", "\(empty); \(remedy)") }
+    // Apply rejects a job with more steps.
+    for (index, step) in Array(steps.prefix(100)).withImpliedNeeds.enumerated() {
+      let name = step.name.prefix(bytes: 255)
+      if !workspace || !step.on.isEmpty || step.spread == true, usesWorkspace(step.command) {
+        let advice = workspace ? "remove its 'on' or 'spread', which leaves the workspace" : remedy
+        add("steps[\(index)].command", "\(empty) in step '\(name)'; \(advice)")
+      }
+      if step.when == .failure, step.needs.isEmpty {
+        add(
+          "steps[\(index)].when",
+          """
+          step '\(name)' would never run, because it follows no step that could fail; list the steps \
+          that it covers before it, or in its needs
+          """)
+      }
+    }
+    return found
+  }
+
+  public static let sshOnManyWorkers = """
+    the target selects workers, and each of them would repeat the command on the job's one SSH host; \
+    to run on many SSH hosts, add them with 'clusterctl host add' and remove the job's launcher
+    """
+}
+
+extension Target {
+  /// Whether `stop_after` promises to limit the damage of a run whose hosts all start at once.
+  public var stopsInVain: Bool {
+    (mode == .all || mode == .count) && stopAfter > 0 && wave == 0 && wavePercent == 0
+      && canary == 0
+  }
+
+  public static let noWavesToStop =
+    "all hosts would start at once, so a failure stops none of them; set target.wave, such as to 1"
 }

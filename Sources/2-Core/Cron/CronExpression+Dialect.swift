@@ -1,16 +1,18 @@
 extension CronExpression {
-  /// A warning if the expression looks like Quartz or AWS syntax. Those dialects use `?` and number
-  /// Sunday as 1, whereas cron numbers Sunday as 0.
-  public var dialectWarning: String? {
+  /// An error if the expression looks like Quartz or AWS syntax, and numbers its days. Those dialects
+  /// use `?` and number Sunday as 1, whereas cron numbers Sunday as 0.
+  public var ambiguousDays: CronError? {
     let fields = text.split { $0 == " " || $0 == "\t" }
     guard fields.count > 4, fields.contains("?"), let field = fields.last,
       let named = CronExpression.named(field)
     else { return nil }
-    return
-      """
-      the '?' suggests Quartz or AWS syntax, where Sunday is 1, but here Sunday is 0, so \
-      '\(field)' means \(weekdays): use '\(named)' to get the Quartz meaning
-      """
+    let start = text[..<field.startIndex].count
+    return CronError(
+      reason: .syntax,
+      message:
+        "the day of week '\(field)' is ambiguous beside '?': Sunday is 1 in Quartz and AWS, but 0 here",
+      expression: text, columns: start..<(start + field.count), field: .weekday,
+      hint: "write '\(named)' for the meaning in Quartz, or replace '?' with '*' for \(weekdays)")
   }
 
   /// Returns the day-of-week field with Quartz's day numbers replaced by names, or nil if the field

@@ -24,14 +24,10 @@ public enum Recurrence: Hashable, Sendable {
     if text.hasPrefix("@every") {
       self = .interval(try Interval(checking: text), anchor: anchor)
     } else {
-      self = .cron(try CronExpression(parsing: text, allowsWraparound: allowsWraparound))
+      let expression = try CronExpression(parsing: text, allowsWraparound: allowsWraparound)
+      if let error = expression.ambiguousDays { throw error }
+      self = .cron(expression)
     }
-  }
-
-  /// A warning if the expression seems to come from another cron dialect, in which it has a
-  /// different meaning.
-  public var warning: String? {
-    if case .cron(let expression) = self { expression.dialectWarning } else { nil }
   }
 
   /// Returns the first scheduled time after `instant`, or nil if there is none. A cron expression

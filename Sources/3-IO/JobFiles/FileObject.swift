@@ -59,19 +59,16 @@ package struct FileObject {
 
   private func typed(as shape: YAMLShape) -> JSON { yaml?.json(as: shape) ?? json }
 
-  /// Checks a job for the mistakes that are valid YAML or JSON, and returns the warnings.
-  package func checkJob() throws(Problem) -> [String] {
-    var warnings: [String] = []
-    if let required = self["placement"]?["required"], required.json.isBlankText {
-      warnings.append("\(required.place): \(StatedJob.emptyPlacement)")
-    }
-    guard let node = yaml else { return warnings }
-    let found: [YAMLError]
-    do { found = try node.checkJob() } catch {
+  /// Rejects the mistakes in a job that are valid YAML or JSON.
+  package func checkJob() throws(Problem) {
+    do { try yaml?.checkJob() } catch {
       throw Problem(
         "\(file), line \(error.position.line): \(error.what)", hint: error.hint, status: .data)
     }
-    return warnings + found.map { "\(file), line \($0.position.line): \($0.sentence)" }
+    if let required = self["placement"]?["required"], required.json.isBlankText {
+      let error = YAMLError.words(forBlank: "placement.required")
+      throw Problem("\(required.place): \(error.what)", hint: error.hint, status: .data)
+    }
   }
 
   /// Returns a member of an object, or nil if it is absent or null.

@@ -7,15 +7,13 @@ package struct WantedJob {
   package var job: Job
   /// The job's schedules, including the one that its `schedule` field defines.
   package var schedules: [(schedule: Schedule, source: FileObject)] = []
-  /// The likely mistakes in the definition, each with its position.
-  package private(set) var warnings: [String]
   private var omitsTargetMode = false
 
   /// - Parameter edition: The file's edition. It is passed on, because it still has an effect while the
   ///   cluster has nodes of release 0.6.0.
   package init(_ source: FileObject, edition: UInt32? = nil) throws(Problem) {
     self.source = source
-    warnings = try source.checkJob()
+    try source.checkJob()
     var values = try source.values(of: StatedJob.type, besides: ["schedules", "edition"])
     values["edition"] = try (source.edition() ?? edition).map { .number(UInt64($0)) }
     if values.text("name").isEmpty { throw source.problem("a job needs a name") }
@@ -33,7 +31,7 @@ package struct WantedJob {
       listed.append((try one.values(of: JobSpec.scheduleType), one))
     }
     values["schedule"] = nil
-    warnings += StatedJob.warnings(values).map { "\(source.place): \($0)" }
+    do { try StatedJob.checkNetwork(values) } catch { throw source.problem(error.message) }
     do { job = try StatedJob.job(values) } catch { throw source.locating(error, under: "") }
     // As in a manifest, the key asks for approval. To the API, an empty message means the opposite.
     if source["approval"]?.json.objectMembers != nil, job.approval ?? Approval() == Approval() {

@@ -10,9 +10,6 @@ package enum StatedJob {
   package static let waits = ["retry.backoff", "retry.delay", "retry.max_delay", jitter]
   private static let jitter = "retry.jitter_percent"
 
-  package static let emptyPlacement =
-    "placement.required is empty, so the job may run on any host; give it a value, or remove the key"
-
   /// The state machine's defaults. `StatedJobTests` checks that they agree.
   package static let defaults: FieldValues = {
     var job = Job(enabled: true, queue: "default", priority: 5)
@@ -51,14 +48,13 @@ package enum StatedJob {
     return try values.message()
   }
 
-  /// Warns about `--no-network` without a sandbox. The cluster cannot, because `false` looks like
-  /// an absent field.
-  package static func warnings(_ stated: FieldValues) -> [String] {
-    let isSandboxed = stated["isolation"] == .number(UInt64(Isolation.Mode.sandbox.rawValue))
-    guard stated["resources.network"] == .number(0), !isSandboxed else { return [] }
-    return [
-      "resources.network has no effect, because the job's isolation is not sandbox"
-    ]
+  /// Rejects `--no-network` without a sandbox. The cluster cannot, because `false` looks like an absent
+  /// field.
+  package static func checkNetwork(_ stated: FieldValues) throws(Problem) {
+    let sandbox = FieldValue.number(UInt64(Isolation.Mode.sandbox.rawValue))
+    guard stated["resources.network"] == .number(0), stated["isolation"] != sandbox
+    else { return }
+    throw Problem(FieldWithoutEffect.deniedNetwork.message, status: .data)
   }
 
   /// Returns the update mask for `paths`. The backoff fields depend on each other, so they are

@@ -4,29 +4,42 @@ public import Units
 /// A module's manifest as it was written, in JSON or in YAML. Only its JSON form is logged, so the
 /// state machine never reads YAML.
 public struct ManifestSource: Sendable {
-  /// The names of a manifest's file. If a module has several of them, the first one is used.
+  /// The names of a manifest's file. A module may have only one of them.
   public static let fileNames = ["module.json", "module.yaml", "module.yml"]
+
+  public static func conflict(between names: [String]) -> String {
+    "has several manifests (\(names.joined(separator: ", "))): keep only one of them"
+  }
 
   /// The manifest as strict JSON, with the keys that the state machine reads.
   public let json: Bytes
-  /// The commands that YAML probably reads differently from their author.
-  public let warnings: [YAMLError]
   private var spelling: ManifestSpelling
   /// Whether positions in `json` differ from those in the text as it was written.
   private let isConverted: Bool
 
+  private static let jobLists = [("jobs", "handlers"), ("events", "listeners")]
   private static let limits = YAMLNode.Limits(values: 100_000, bytes: 1 << 20)
 
   /// - Parameter name: The module's name, if the manifest has none.
   public init(json text: Bytes, name: String) throws(YAMLError) {
     let strict = ManifestText.strict(text, name: name)
-    warnings = []
     spelling = ManifestSpelling { path in
       let position = JSONPosition(path: path, in: strict)
       return YAMLPosition(line: position.line, column: position.column)
     }
     // The cluster explains a syntax error.
     let written = (try? JSON(parsing: strict)) ?? .null
+    for (part, list) in Self.jobLists {
+      guard case .array(let jobs)? = written["capabilities"]?[part]?[list],
+        let index = jobs.firstIndex(where: {
+          $0["placement"]?["required"]?.text?.allSatisfy(\.isWhitespace) == true
+        })
+      else { continue }
+      let position = JSONPosition(
+        of: "/capabilities/\(part)/\(list)/\(index)/placement/required", in: strict)
+      throw .blank(
+        "placement.required", at: YAMLPosition(line: position.line, column: position.column))
+    }
     let rewritten = try spelling.rewrite(written)
     isConverted = rewritten != written
     json = isConverted ? Bytes(rewritten.encoded.utf8) : strict
@@ -42,11 +55,9 @@ public struct ManifestSource: Sendable {
         "a manifest must be a single YAML document", at: documents[1].position,
         hint: "give each module its own directory")
     }
-    var found: [YAMLError] = []
-    for (part, list) in [("jobs", "handlers"), ("events", "listeners")] {
-      for job in root["capabilities"]?[part]?[list]?.items ?? [] { found += try job.checkJob() }
+    for (part, list) in Self.jobLists {
+      for job in root["capabilities"]?[part]?[list]?.items ?? [] { try job.checkJob() }
     }
-    warnings = found
     (spelling, isConverted) = (ManifestSpelling { root.nearest(to: $0).position }, true)
     let rewritten = try spelling.rewrite(root.json(as: Self.shape(of: "module")))
     json = ManifestText.strict(Bytes(rewritten.encoded.utf8), name: name)

@@ -11,26 +11,24 @@ extension YAMLNode {
     if case .list(let items) = content { items } else { [] }
   }
 
-  /// Rejects a restriction that a template has left blank, and returns warnings about the commands.
-  public func checkJob() throws(YAMLError) -> [YAMLError] {
+  /// Rejects a restriction that a template has left blank, and a command that YAML has altered.
+  public func checkJob() throws(YAMLError) {
     let restrictions: [(String, YAMLNode?)] = [
       ("approval", self["approval"]), ("placement", self["placement"]),
       ("placement.required", self["placement"]?["required"]),
     ]
     for (name, node) in restrictions {
-      guard let node, case .scalar(let text, isPlain: true) = node.content, text.isEmpty else {
-        continue
-      }
-      let effect = name == "approval" ? "without approval" : "on any host"
-      throw YAMLError(
-        "\(name): the value is blank", at: node.position,
-        hint: "give it a value, or remove the key to let the job run \(effect)")
+      guard let node, case .scalar(let text, let isPlain) = node.content,
+        isPlain || name == "placement.required", text.allSatisfy(\.isWhitespace)
+      else { continue }
+      throw .blank(name, at: node.position)
     }
-    let steps: [YAMLNode] = self["steps"]?.items ?? []
-    return ([self] + steps).compactMap { $0["command"]?.commandWarning }
+    for owner in [self] + (self["steps"]?.items ?? []) {
+      if let error = owner["command"]?.commandError { throw error }
+    }
   }
 
-  private var commandWarning: YAMLError? {
+  private var commandError: YAMLError? {
     guard let surprise else { return nil }
     switch surprise {
     case .joinedLines:
@@ -42,5 +40,21 @@ extension YAMLNode {
         "YAML ends this command before ' #', which starts a comment", at: position,
         hint: "put the command in quotes, or add a space after the # of a comment")
     }
+  }
+}
+
+extension YAMLError {
+  /// The error for an approval or a placement without a value.
+  static func blank(_ key: String, at position: YAMLPosition) -> YAMLError {
+    let (what, hint) = words(forBlank: key)
+    return YAMLError(what, at: position, hint: hint)
+  }
+
+  public static func words(forBlank key: String) -> (what: String, hint: String) {
+    let effect = key == "approval" ? "without approval" : "on any host"
+    return (
+      "\(key): the value is blank",
+      "give it a value, or remove the key to let the job run \(effect)"
+    )
   }
 }

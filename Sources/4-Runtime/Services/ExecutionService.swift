@@ -24,9 +24,11 @@ struct ExecutionService {
     context.registerRead(&router, Method.listOutcomes, .listOutcomes)
     context.registerRead(&router, Method.getRunPlan, .getRunPlan)
     RunPreview(context: context).register(&router, Method.previewRun)
-    context.registerWrite(&router, Method.runCommand, .runCommand) {
-      (body: Bytes) throws(Failure) in
-      try UnusableValues.check(RunCommandRequest(decoding: body))
+    context.registerWrite(&router, Method.runCommand, .runCommand) { (body, _) throws(Failure) in
+      let request = try RunCommandRequest(decoding: body)
+      try UnusableValues.check(request)
+      return ServiceContext.ConvertedRequest(
+        kind: .runCommand, body: body, ignoredFields: try IgnoredFields.check(request))
     }
     context.registerWrite(&router, Method.approveExecution, .approveExecution)
     context.registerWrite(&router, Method.refuseExecution, .refuseExecution)

@@ -54,6 +54,12 @@ struct JobService {
         try Checks.json(request.payload, request.contentType, at: "payload")
         try IgnoredFields.check(request)
         let command = Command(try context.header(.executeJob, call, method), body: call.request)
+        var options = EnqueueRequest(job: request.job)
+        (options.target, options.placement) = (request.target, request.placement)
+        if let field = node.readMachine({ $0.fieldWithoutEffect(in: options) }) {
+          let failure = IgnoredFields.failure(field)
+          return context.submit(command, after: { $0(failure) }, for: call) { call.finish($0) }
+        }
         let payloads = Payloads(
           Payload(bytes: request.payload, contentType: request.contentType),
           for: [.nameOrID(request.job)])

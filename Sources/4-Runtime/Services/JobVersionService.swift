@@ -62,7 +62,7 @@ struct JobVersionService {
         node.query(Query(.jobRollback, call.request), for: call) { answer in
           do throws(Failure) {
             let body = try answer.result.get()
-            try Checks(node).job(UpdateJobRequest(decoding: body).job, at: "job")
+            try Checks(node, for: body).job(UpdateJobRequest(decoding: body).job, at: "job")
             submit(Command(header, body: body), call)
           } catch {
             context.finish(call, .failure(error, at: answer.position), header)

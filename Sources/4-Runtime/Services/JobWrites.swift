@@ -25,7 +25,7 @@ struct JobWrites {
     _ convert: @escaping @Sendable (Bytes, Checks) throws(Failure) -> Converted
   ) {
     context.node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
-      let checks = Checks(context.node)
+      let checks = Checks(context.node, for: call.request)
       context.handle(call, method, kind) { (body, _) throws(Failure) in try convert(body, checks) }
     }
   }
@@ -40,7 +40,8 @@ struct JobWrites {
     let job = try CreateJobRequest(decoding: body).job
     try checks.job(job, at: "job")
     _ = try checks.zone(job?.zone ?? "", at: "job.zone")
-    let warnings = warnings(aboutWhole: job ?? Job(), WireView(body).messages(1))
+    try checkNetwork(of: job ?? Job(), WireView(body).messages(1), at: "job")
+    let warnings = warnings(aboutWhole: job ?? Job())
     return Converted(
       kind: .createJob, body: body, warnings: AnswerWarnings(warnings, in: Job.self),
       checksHandlers: true, ignoredFields: check(jobs: [job ?? Job()]) { _ in "job" })
@@ -52,20 +53,20 @@ struct JobWrites {
     try checks.job(request.job, at: "job")
     if mask.isEmpty || mask.contains("zone") { _ = try checks.zone(job.zone, at: "job.zone") }
     let found = request.nameWarnings
-    let namesNetwork =
-      mask.contains("resources.network") || hasNetworkField(WireView(body).messages(1))
+    let encoded = WireView(body).messages(1)
+    if mask.isEmpty { try checkNetwork(of: job, encoded, at: "job") }
     let all = AnswerWarnings(Job.self) { answer in
       answer.codedWarnings += found + answer.ignoredFieldWarnings(mask: mask)
       answer.codedWarnings +=
         (mask == ["enabled"] ? [] : answer.syncWarnings(changing: mask))
-        + answer.withoutShownDefaults(except: mask).launchWarnings(
-          deniesNetwork: namesNetwork && answer.resources?.network != true)
+        + answer.withoutShownDefaults(except: mask).launchWarnings
     }
     return Converted(
       kind: .updateJob, body: body, warnings: all,
       checksHandlers: mask.isEmpty || mask.contains("handler") || mask.contains("module")
         || mask.contains("secrets"),
-      ignoredFields: UnusableValues.check(request, after: IgnoredFields.check(request)))
+      ignoredFields: UnusableValues.check(
+        request, after: IgnoredFields.check(request, deniesNetwork: deniesNetwork(job, encoded))))
   }
 
   private static func apply(_ body: Bytes, _ checks: Checks) throws(Failure) -> Converted {
@@ -75,7 +76,8 @@ struct JobWrites {
     for (index, (job, encoded)) in zip(jobs, WireView(body).messages(1)).enumerated() {
       try checks.job(job, at: "jobs[\(index)]")
       _ = try checks.zone(job.zone, at: "jobs[\(index)].zone")
-      found.add(warnings(aboutWhole: job, [encoded]), about: index)
+      try checkNetwork(of: job, [encoded], at: "jobs[\(index)]")
+      found.add(warnings(aboutWhole: job), about: index)
     }
     var warningsLeft = 100
     let positions = Dictionary(zip(jobs.map(\.name), jobs.indices)) { first, _ in first }
@@ -96,18 +98,25 @@ struct JobWrites {
     return converted
   }
 
-  /// Whether `resources.network` is set. Only the encoded job distinguishes false from absent.
-  private static func hasNetworkField(_ encoded: [WireView]) -> Bool {
-    encoded.flatMap { $0.messages(24) }.contains { $0.last(8) != nil }
+  /// Only the encoded job distinguishes a false `resources.network` from an absent one.
+  private static func deniesNetwork(_ job: Job, _ encoded: [WireView]) -> Bool {
+    job.resources?.network == false
+      && encoded.flatMap { $0.messages(24) }.contains { $0.last(8) != nil }
   }
 
-  private static func warnings(aboutWhole job: Job, _ encoded: [WireView]) -> [Warning] {
+  private static func checkNetwork(of job: Job, _ encoded: [WireView], at path: String)
+    throws(Failure)
+  {
+    guard job.isolation != .sandbox, deniesNetwork(job, encoded) else { return }
+    throw IgnoredFields.failure(.deniedNetwork, at: path + ".")
+  }
+
+  private static func warnings(aboutWhole job: Job) -> [Warning] {
     // A job with both defaults is most likely a copy of a response.
     let stated = job.withoutShownDefaults()
     let isCopy = stated.retry != job.retry && stated.timeouts != job.timeouts
     return job.ignoredFieldWarnings()
-      + (isCopy ? stated : job).launchWarnings(
-        deniesNetwork: job.resources?.network == false && hasNetworkField(encoded))
+      + (isCopy ? stated : job).launchWarnings
   }
 
   // MARK: Handlers

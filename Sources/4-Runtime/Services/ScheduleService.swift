@@ -100,7 +100,7 @@ struct ScheduleService {
 
   private func update(_ router: inout Router, _ method: Messages.Method) {
     context.node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
-      let checks = Checks(context.node)
+      let checks = Checks(context.node, for: call.request)
       context.handle(call, method, .updateSchedule) { (body, _) throws(Failure) in
         let request = try UpdateScheduleRequest(decoding: body)
         try checks.schedule(request.schedule, at: "schedule")

@@ -14,6 +14,7 @@ struct RunningTraces {
 
   private var tracer: Tracer?
   private var exporter: SpanExporter?
+  private var headersFile: String?
 
   init(_ settings: TraceSettings?, instance: String, logger: Logger) {
     guard let settings else { return }
@@ -23,13 +24,16 @@ struct RunningTraces {
     let loop = MultiThreadedEventLoopGroup(numberOfThreads: 1).next()
     let resource = TraceResource(
       service: settings.service, instance: instance, version: Version.text)
-    self.tracer = tracer
+    (self.tracer, headersFile) = (tracer, settings.headersFile)
     exporter = SpanExporter(tracer, of: resource, to: settings.collector, on: loop, logger: logger)
     logger.info(
       "tracing", metadata: ["collector": "\(settings.collector)", "sample": "\(settings.ratio)"])
   }
 
   func attach(to options: inout NodeOptions) { options.tracer = tracer }
-  func attach(to options: inout WorkerOptions) { options.tracer = tracer }
+  func attach(to options: inout WorkerOptions) {
+    options.tracer = tracer
+    if let headersFile { options.hidden.append(headersFile) }
+  }
   func stop() async { await exporter?.stop(within: RunningTraces.flushTime) }
 }

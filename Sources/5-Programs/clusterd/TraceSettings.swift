@@ -13,6 +13,8 @@ struct TraceSettings {
   let collector: Collector
   let ratio: Double
   let service: String
+  /// The file with the collector's credentials, which jobs must not read.
+  let headersFile: String?
 
   /// Reads a node's settings. Returns nil if tracing is disabled.
   init?(_ reader: SettingReader) throws(UsageFailure) { try self.init(reader, service: "carillon") }
@@ -42,6 +44,8 @@ struct TraceSettings {
     } catch {
       throw reader.invalid(key, error.description)
     }
+    headersFile =
+      try headers == nil ? nil : reader.string("traces.headers").flatMap(HostFiles.resolved)
     self.ratio = ratio
     self.service = service
   }

@@ -92,12 +92,14 @@ import Units
       ("15 10 ? * 1,7/2", "SUN,SAT/2"), ("0 15 10 ? * MON-FRI", nil), ("0 15 10 ? * 0-5", nil),
       ("0 15 10 * * 6L", nil), ("0 12 5 * ?", nil),
     ] as [(String, String?)])
-  func quartzExpressionsGetAWarning(_ text: String, _ named: String?) throws {
-    let warning = try Recurrence(parsing: text, anchor: .epoch).warning
-    if let named {
-      #expect(warning?.contains("'\(named)' to get the Quartz meaning") == true, "\(warning ?? "")")
-    } else {
-      #expect(warning == nil)
+  func daysThatQuartzNumbersDifferentlyAreRejected(_ text: String, _ named: String?) throws {
+    let stored = try Recurrence(parsing: text, anchor: .epoch)
+    do throws(CronError) {
+      let new = try Recurrence(checking: text, anchor: .epoch, allowsWraparound: true)
+      #expect(named == nil && new == stored)
+    } catch {
+      #expect(error.hint.hasPrefix("write '\(named ?? "nothing")' for"))
+      #expect(error.read[...] == text.split(separator: " ").last)
     }
   }
 

@@ -100,7 +100,7 @@ import Units
     #expect(!node.propose(.requeue, command.encoded()).isSuccess)
   }
 
-  @Test func replacingWarnsOfWhatItUndoesByOmission() throws {
+  @Test func replacingEnablesNothingByOmission() throws {
     var node = node()
     node.send(.disableJob, DisableJobRequest(job: "a", note: "wrong invoices"))
     var job = Job(name: "a", handler: "run")
@@ -113,15 +113,18 @@ import Units
     #expect(update(isDryRun: true)?.warnings.count == 1, "only of the schedule")
     job.enabled = nil
     let replaced = try #require(update())
-    #expect(replaced.enabled == true && replaced.warnings.count == 2)
-    #expect(replaced.warnings.first?.contains("disabled by ann (wrong invoices)") == true)
+    #expect(replaced.enabled == false && replaced.disabled?.note == "wrong invoices")
+    #expect(replaced.codedWarnings.map(\.code) == [.scheduleDeletedByOmission])
+    job.enabled = true
+    #expect(update()?.enabled == true)
 
     var schedule = Schedule(name: "s", job: "a")
     (schedule.timing, schedule.enabled) = (.cron("@daily"), false)
     node.send(.createSchedule, CreateScheduleRequest(schedule: schedule))
     schedule.enabled = nil
     let answer = node.send(.updateSchedule, UpdateScheduleRequest(schedule: schedule))
-    #expect(answer.message(Schedule.self)?.warnings.first?.contains("enables it") == true)
+    #expect(
+      answer.message(Schedule.self).map { $0.enabled == false && $0.warnings.isEmpty } == true)
   }
 
   @Test func nextRunIsMarkedWhileNoScheduleRunsThen() throws {

@@ -40,13 +40,16 @@ import YAML
     ("command: |\n  a #1\n  b", ""), ("command: >\n  a\n  b", ""), ("command:\n  ls", ""),
     ("command: a\n\n  b", ""), ("command: &c\n  ls", ""), ("description: a\n  b #1", ""),
   ])
-  func onlyACommandThatYAMLChangesGetsAWarning(_ keys: String, _ verb: String) throws {
+  func onlyACommandThatYAMLChangesIsRejected(_ keys: String, _ verb: String) {
     let lines = keys.utf8.split(separator: 10, omittingEmptySubsequences: false)
     let job = lines.map { "      " + String(decoding: $0, as: UTF8.self) }.joined(separator: "\n")
     let text = "capabilities:\n  events:\n    listeners:\n    - name: j\n\(job)\n"
-    let warnings = try ManifestSource(yaml: Bytes(text.utf8), name: "m").warnings
-    let expected: [Bool] = verb.isEmpty ? [] : [true]
-    #expect(warnings.map { $0.what.hasPrefix("YAML \(verb)") } == expected)
+    do throws(YAMLError) {
+      _ = try ManifestSource(yaml: Bytes(text.utf8), name: "m")
+      #expect(verb.isEmpty)
+    } catch {
+      #expect(!verb.isEmpty && error.what.hasPrefix("YAML \(verb)"))
+    }
   }
 
   @Test(arguments: ["", "# nothing", "name: a\n---\nname: b"])

@@ -4,7 +4,7 @@ import Units
 
 @testable import Services
 
-/// A job is warned about workspaces and outputs that it cannot use, and reboots that it does not expect.
+/// A job is warned about workspaces and outputs that it cannot use.
 @Suite struct DefinitionWarningTests {
   private static let writesFile = #"echo file=1 >> "$CARILLON_OUTPUT""#
   private static let others = [
@@ -21,9 +21,7 @@ import Units
   private func warnings(_ job: Job, _ change: (inout Job) -> Void = { _ in }) -> [Warning] {
     var (job, search) = (job, DefinitionWarnings(stored: [:], defined: Self.others))
     change(&job)
-    let found = search.warnings(about: job)
-    #expect(found.isEmpty || DefinitionWarnings.mayApply(to: job))
-    return found
+    return search.warnings(about: job)
   }
 
   @Test func outputs() throws {
@@ -50,21 +48,6 @@ import Units
     #expect(warnings(job).flatMap(\.subjects) == keys)
   }
 
-  @Test func successExitCode255IsNoWayToReboot() throws {
-    var patch = try flow("patch -- apt-get upgrade", "boot:patch -- reboot", "plain:boot")
-    patch.successExitCodes = [255]
-    let found = warnings(patch)
-    #expect(found.map(\.code) == [.rebootNotExpected] && found.first?.subjects == ["expectReboot"])
-    for text in ["steps 'patch', 'boot': 255 ", "in every step", "expectReboot"] {
-      #expect(found.first?.message.contains(text) == true, "\(text)")
-    }
-    #expect(warnings(patch) { $0.steps[1].expectReboot = true }.count == 1)
-    #expect(warnings(patch) { ($0.steps[1].expectReboot, $0.successExitCodes) = (true, [1]) } == [])
-    #expect(warnings(patch) { $0.launcher = "podman" } == [])
-    let direct = warnings(Job(command: "x")) { ($0.launcher, $0.successExitCodes) = ("ssh", [255]) }
-    #expect(direct.first?.message.contains("clusterctl host add") == true)
-  }
-
   @Test(arguments: [
     (["a", "b", "c"], false), (["a", "b:a", "c:a"], false), (["a", "b:a", "c needs=none"], false),
     (["a", "b:a", "c"], true), (["a needs=none", "c"], true),
@@ -81,9 +64,5 @@ import Units
     }
     #expect(idle(try flow("sub share-workspace")) { $0.workspace = true } == [])
     #expect(idle(try flow("plain share-workspace")) { $0.workspace = true } == ["shareWorkspace"])
-    var user = try flow("a -- ls $CARILLON_WORKSPACE")
-    #expect(idle(user) == ["workspace"])
-    user.workspace = true
-    #expect(idle(user) == [] && idle(user) { $0.steps[0].on = "a = b" } == ["workspace"])
   }
 }

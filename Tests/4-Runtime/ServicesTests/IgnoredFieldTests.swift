@@ -86,9 +86,22 @@ import Units
 
   @Test func whatARunOrAWorkerCanUseOnlyWarns() {
     var job = Job(target: Target(mode: .one, wave: 2), command: "x")
-    job.writablePaths = ["/srv"]
     job.retry = RetryPolicy(backoff: .fixed, multiplierPermille: 3_000)
-    #expect(idle(job) == [] && job.launchWarnings(deniesNetwork: false).count == 3)
+    #expect(idle(job) == [] && job.launchWarnings.count == 2)
+  }
+
+  @Test(
+    arguments: [
+      (["a -- rm -r $CARILLON_WORKSPACE/*"], false, ["steps[0].command"]),
+      (["a -- rm -r $CARILLON_WORKSPACE/*"], true, []),
+      (["a -- x", "b on=a=b -- ls $CARILLON_WORKSPACE"], true, ["steps[1].command"]),
+      (["a spread -- ls $CARILLON_WORKSPACE"], true, ["steps[0].command"]),
+      (["a -- ls ${CARILLON_WORKSPACE:-.} $CARILLON_WORKSPACE_LOST"], false, []),
+      (["a when=failure undoes=none -- x"], false, ["steps[0].when"]),
+      (["a when=failure undoes=all -- x", "b -- x"], false, []),
+    ] as [([String], Bool, [String])])
+  func aStepThatWouldGoWrongIsFound(steps: [String], hasWorkspace: Bool, paths: [String]) throws {
+    try aStepsFieldsDependOnItsFlow(steps: steps, hasWorkspace: hasWorkspace, paths: paths)
   }
 
   @Test func theMigrationWritesNoFieldWithoutEffect() throws {
@@ -151,6 +164,28 @@ import Units
     #expect(try await update(stored, "description") == "")
     stored.resources = ResourceLimits(memoryBytes: 1 << 30)
     #expect(try await update(stored, "resources.memory_bytes") == "job.resources has no effect")
+    try await cluster.stop()
+  }
+
+  @Test func noUpdateMakesAJobUnsafeThroughAnotherField() async throws {
+    let cluster = try await ServiceCluster.shared(1)
+    var job = Job(name: "unsafe", command: "ls $CARILLON_WORKSPACE")
+    (job.target, job.workspace) = (Target(mode: .all, wave: 1, stopAfter: 2), true)
+    let _: Job = try await cluster.ask(0, Jobs.createJob, CreateJobRequest(job: job))
+    let cases: [(mask: String, change: (inout Job) -> Void, error: String)] = [
+      ("workspace", { $0.workspace = false }, "job.command is unsafe"),
+      ("target.wave", { $0.target?.wave = 0 }, "job.target.stop_after is unsafe"),
+      ("launcher", { $0.launcher = "ssh" }, "job.launcher is unsafe"),
+      ("writable_paths", { $0.writablePaths = ["/srv"] }, "job.writable_paths has no effect"),
+      ("resources.network", { _ in }, "job.resources.network has no effect"),
+      ("description", { $0.description = "new" }, ""),
+    ]
+    for (mask, change, error) in cases {
+      var changed = job
+      change(&changed)
+      let request = UpdateJobRequest(job: changed, updateMask: [mask])
+      #expect(try await rejection(cluster, Jobs.updateJob, request) == error)
+    }
     try await cluster.stop()
   }
 

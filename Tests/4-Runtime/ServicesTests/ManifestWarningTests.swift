@@ -14,21 +14,14 @@ import Units
     return ModuleDeploys.ignoredKeyWarnings(about: jobs, in: try JSON(parsing: bytes))
   }
 
-  @Test func limitThatNoWorkerEnforcesBringsAWarning() throws {
+  @Test func aStatedDefaultThatAFlowCannotUseBringsAWarning() throws {
     let manifest = """
       {"name": "m", "capabilities": {"jobs": {"handlers": [
-        {"name": "a", "handler": "a", "resources": {"network": false, "memoryBytes": 1}},
-        {"name": "flow", "steps": [{"name": "a"}], "concurrency": 1, "retries": 3,
-         "placement": {"required": "host = a"}},
-        {"name": "b", "handler": "b", "retries": 1, "isolation": "sandbox",
-         "resources": {"network": false}}]},
-       "events": {"listeners": [{"event": "e", "handler": "on.sh", "writablePaths": ["/srv"]}]}}}
+        {"name": "a", "handler": "a", "retries": 3},
+        {"name": "flow", "steps": [{"name": "a"}], "concurrency": 1, "retries": 3}]}}}
       """
-    let warnings = try warnings(about: manifest)
-    #expect(
-      warnings.map { $0.message.components(separatedBy: " has no effect")[0] } == [
-        "'a': resources.network", "'flow': retry.retries", "'on.sh': writable_paths",
-      ])
+    let subjects = try warnings(about: manifest).map { $0.message.prefix(21) }
+    #expect(subjects == ["'flow': retry.retries"])
   }
 
   @Test func eachUnknownOptionOfAShippedLauncherCausesOneWarning() throws {

@@ -262,7 +262,7 @@ import Units
     try await cluster.stop()
   }
 
-  @Test("ambiguous expressions are rejected or get a warning")
+  @Test("ambiguous expressions are rejected")
   func dialects() async throws {
     let cluster = try await ServiceCluster.shared(1)
     func preview(_ cron: String) async throws -> ServiceCluster.Answer {
@@ -273,8 +273,7 @@ import Units
         PreviewScheduleRequest(definition: definition, count: 1))
     }
     #expect(try await preview("@every 1M").code == .invalidArgument)
-    let quartz = try PreviewScheduleResponse(decoding: try await preview("0 15 10 ? * 6L").body)
-    #expect(quartz.warnings.first?.contains("FRIL") == true)
+    #expect(try await preview("0 15 10 ? * 6L").code == .invalidArgument)
     let round = try PreviewScheduleResponse(decoding: try await preview("0 7 * * FRI-MON").body)
     #expect(round.words == "at 07:00 on Friday to Monday, UTC" && round.warnings.isEmpty)
     try await cluster.stop()

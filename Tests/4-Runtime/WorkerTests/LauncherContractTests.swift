@@ -33,7 +33,7 @@ import Units
       #expect(found?.outcome == outcome && found?.exitCode == nil && found?.error == "why")
     }
     for word in ["disconnected", "interrupted"] {
-      #expect(try failure(word, code: 255) == nil)
+      #expect(try failure(word, code: 255)?.outcome == .lost, "although 255 is a success code")
       let found = try failure(word, code: 52)
       #expect(found?.outcome == .lost && found?.exitCode == 52)
     }

@@ -100,6 +100,27 @@ import Units
     #expect(warnings == ["the timeout of a is 60 ms; if you meant seconds, write \"60s\""])
   }
 
+  @Test(arguments: [
+    ("module.yaml", "name: other", "has several manifests (module.json, module.yaml)"),
+    ("a.py", "def run(context):\n  pass", "a.py runs as a script and never calls its function"),
+  ])
+  func aModuleThatWouldNotRunWhatItsAuthorWroteIsRejected(name: String, text: String, error: String)
+  {
+    let manifest = FileTests.manifest.replacing("a.sh", with: name == "a.py" ? name : "a.sh")
+    let files = [("module.json", manifest), ("a.sh", "#!/bin/sh\n"), (name, text)]
+    let problem = #expect(throws: Problem.self) {
+      try FileTests.with(files.map { ($0, Bytes($1.utf8)) }) { try ModuleFolder.read($0) }
+    }
+    #expect(problem?.message.contains(error) == true, "\(problem?.message ?? "")")
+  }
+
+  @Test func anEmptyFileIsNoPayload() {
+    let problem = #expect(throws: Problem.self) {
+      try FileTests.with([("p.json", [])]) { try Payload.read("@\($0)/p.json") }
+    }
+    #expect(problem?.message.hasSuffix("p.json is empty") == true)
+  }
+
   @Test func readsAPayloadInUTF16() throws {
     let text = "{\r\n  \"seconds\": 1\r\n}\r\n"
     let units: [Bytes] = text.utf16.map { [UInt8($0 & 0xFF), UInt8($0 >> 8)] }

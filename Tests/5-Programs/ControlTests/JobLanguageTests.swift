@@ -162,6 +162,7 @@ import YAML
 
   @Test(arguments: [
     ("placement: {required: }", "placement.required: the value is blank"),
+    ("placement: {required: ' '}", "placement.required: the value is blank"),
     ("placement: ", "placement: the value is blank"),
     ("approval: ", "approval: the value is blank"),
     ("placement: {required: null}, approval: null", ""), ("placement: {preferred: }", ""),
@@ -182,14 +183,26 @@ import YAML
 
   @Test(arguments: [
     (
-      "j.yaml", "name: j\nplacement:\n  required: ''", "j.yaml, line 3: placement.required is empty"
+      "j.json", #"{"placement": {"required": " "}}"#,
+      "j.json, line 1: placement.required: the value"
     ),
-    ("j.json", #"{"placement": {"required": " "}}"#, "j.json, line 1: placement.required is empty"),
     ("j.yaml", "name: j\ncommand: echo issue #42", "j.yaml, line 2: YAML ends this command"),
+    (
+      "j.yaml", "name: j\ncommand: x\nresources: {network: false}",
+      "resources.network has no effect"
+    ),
   ])
-  func warningAboutAJobFileNamesItsLine(name: String, text: String, expected: String) throws {
-    let warnings = try FileObject.documents(file: name, text: Bytes(text.utf8))[0].checkJob()
-    #expect(warnings.map { $0.hasPrefix(expected) } == [true])
+  func aJobFileThatWouldRunDifferentlyIsRejected(name: String, text: String, expected: String) {
+    let problem = #expect(throws: Problem.self) {
+      try WantedJob(FileObject.documents(file: name, text: Bytes(text.utf8))[0])
+    }
+    #expect(problem?.message.contains(expected) == true, "\(problem?.message ?? "")")
+  }
+
+  @Test func aManifestInJSONCannotHaveABlankPlacement() {
+    let job = #"{"name": "j", "command": "x", "placement": {"required": ""}}"#
+    let error = #expect(throws: YAMLError.self) { try manifest(of: job, isYAML: false) }
+    #expect(error?.what == "placement.required: the value is blank" && error?.position.line == 2)
   }
 
   @Test(arguments: [true, false])

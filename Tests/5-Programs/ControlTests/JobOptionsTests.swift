@@ -81,6 +81,31 @@ import Units
     #expect(job.isInService == expected)
   }
 
+  @Test(
+    arguments: [
+      ("--env A=2", "would remove B"), ("--env A=2 --env B=2", nil), ("--env A=2 --no-env", nil),
+      ("--env A=2 --unset-env B", nil), ("--set-env A=2", nil), ("--no-env", nil),
+      ("--label x=1", "would remove team"), ("--no-labels --label x=1", nil),
+      ("--with image=new", "would remove volumes"), ("--via ssh --with host=a", nil),
+      ("--with image=new --no-launcher-options", nil), ("--param mode=dry", "accepts more values"),
+      ("--param mode=live|*dry", nil), ("--param mode=dry --unset-param mode", nil),
+    ] as [(String, String?)])
+  func anUpdateRemovesNothingUnasked(flags: String, error: String?) async throws {
+    var stored = Job(name: "report", labels: [Label("team", "a")], command: "x")
+    stored.environment = [Label("A", "1"), Label("B", "1")]
+    stored.launcher = "podman"
+    stored.launcherOptions = [Label("image", "old"), Label("volumes", "/srv")]
+    stored.payloadSchema = try ParameterFlags.schema([], setting: ["mode=*live|dry"])
+    let words = ["report"] + flags.split(separator: " ").map { String($0) }
+    do {
+      let job = try await JobUpdate.asyncParse(words).request(for: stored).job
+      #expect(error == nil)
+      if flags == "--env A=2 --no-env" { #expect(job?.environment == [Label("A", "2")]) }
+    } catch let problem as Problem {
+      #expect(problem.message.contains(error ?? "no error"), "\(problem.message)")
+    }
+  }
+
   @Test func labelsAreReplacedOrRemoved() async throws {
     let replaced = try await request(["--label", "team=a=b", "--label", "rack="])
     #expect(replaced.updateMask == ["labels"])
@@ -92,7 +117,7 @@ import Units
   @Test(arguments: [
     [], ["--dry-run"], ["--index-label", "a", "--no-index-labels"], ["--index-label", ""],
     ["--index-label", "a=b"], ["--index-label", "=/b"], ["--payload-schema", "{}"],
-    ["--label", "a"], ["--label", "=b"], ["--label", "a=b", "--no-labels"],
+    ["--label", "a"], ["--label", "=b"],
     ["--retries", "x"], ["--retries", "4294967296"], ["--memory", "1GB"], ["--retry-delay", "5"],
     ["--on-lost", "never"],
   ])

@@ -2,6 +2,7 @@
 
 CARILLON_FIELDS, a regular expression over `METHOD:PATH`, selects cases."""
 
+import json
 import os
 import re
 import subprocess
@@ -330,10 +331,44 @@ class Fields(unittest.TestCase):
         job = {"name": World(self.api).job, "target": {"mode": "ONE", "wave": 2}}
         self.assertNotIn("warnings", self.api("UpdateJob", job=job, update_mask="labels"))
 
-    def test_an_explicit_false_for_the_network_warns(self):
+    def test_only_a_sandbox_can_be_denied_the_network(self):
         job = b"\x0a\x03net\x2a\x01h" + b"\xc2\x01\x02\x40\x00"
-        answer = self.api.send("CreateJob", b"\x0a" + bytes([len(job)]) + job)
-        self.assertIn("resources.network has no effect", answer["warnings"][0])
+        with self.assertRaisesRegex(Refused, "job.resources.network has no effect"):
+            self.api.send("CreateJob", b"\x0a" + bytes([len(job)]) + job)
+        name = World(self.api).name
+        item = {"name": name, "command": "id", "resources": {"network": False}}
+        manifest = {"name": name, "capabilities": {"jobs": {"handlers": [item]}}}
+        create = f"job create {name} --command id --no-network"
+        self.assertIn("resources.network has no effect", self.clusterctl(create)[1])
+        with tempfile.TemporaryDirectory() as folder:
+            Path(folder, "module.json").write_text(json.dumps(manifest))
+            self.assertIn("network has no effect", self.clusterctl("module apply", folder)[1])
+        self.assertIn("created", self.clusterctl(f"{create} --isolation sandbox")[0])
+
+    def test_a_run_that_would_go_wrong_is_not_started(self):
+        w, flow, remote = World(self.api), World(self.api).name, World(self.api).name
+        self.api("CreateJob", job={"name": flow, "steps": [{"name": w.job}]})
+        self.api("CreateJob", job={"name": remote, "command": "id", "launcher": "ssh"})
+        everywhere, typo = {"mode": "ALL"}, {"required": "host = typo1 OR host = typo2"}
+        cases = [
+            ("target is unsafe", {"job": remote, "target": everywhere}),
+            ("target.wave has no effect", {"job": w.job, "target": {"wave": 2}}),
+            ("stop_after is unsafe", {"job": w.job, "target": everywhere | {"stop_after": 1}}),
+            ("no host is named 'typo1'", {"job": w.job, "target": everywhere, "placement": typo}),
+        ]
+        calls = [(method, *case) for case in cases for method in ("Enqueue", "ExecuteJob")]
+        calls += [
+            ("EnqueueBatch", error, {"requests": [{"job": w.job}, one]}) for error, one in cases
+        ]
+        for error, one in cases[2:]:
+            options = {key: value for key, value in one.items() if key != "job"}
+            calls.append(("RunCommand", error, options | {"command": "id"}))
+        calls.append(("Enqueue", "retry has no effect", {"job": flow, "retry": {"retries": 0}}))
+        for method, error, request in calls:
+            with self.subTest(method, error=error), self.assertRaisesRegex(Refused, error):
+                self.api(method, **request)
+        self.assertEqual(w.executions(), [])
+        self.api("Enqueue", job=w.job, placement=typo)
 
     def test_a_filter_that_cannot_be_read_requeues_nothing(self):
         w = World(self.api)

@@ -97,7 +97,9 @@ class Parameters(NodeCase):
         self.assertIn("reserved", ctl("module", "run", self.module([bad]), status=1).stderr)
         good = self.module([{"name": "a", "command": SHOW, "payloadSchema": SCHEMA}])
         self.assertIn("<db 30>", ctl("module", "run", good, "service=db").stdout)
-        self.assertIn("more values", self.output("job", "update", "restart", "--param=wait=6"))
+        widening = "job", "update", "restart", "--param=wait=6"
+        self.assertIn("more values", self.output(*widening, status=64))
+        self.ctl(*widening, "--unset-param=wait")
         exported = self.ctl("job", "export", "restart").stdout
         self.assertIn("1 unchanged", self.ctl("job", "apply", "-f", "-", stdin=exported).stdout)
 

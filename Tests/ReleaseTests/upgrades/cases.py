@@ -70,6 +70,13 @@ JOBS: list[Case] = [
     ("JobService.CreateJob", "FIELD_INVALID", {}),
     ("JobService.CreateJob", "FIELD_INVALID / ", {"job": {
         "name": "idle-~", "handler": "h", "shell": "/bin/sh"}, "validate_only": True}),
+    *[("JobService.CreateJob", f"{reason} / ", {"job": {"name": "unsafe-~", **job}, "validate_only": True}) for reason, job in [
+        ("FIELD_INVALID", {"command": "ls $CARILLON_WORKSPACE"}),
+        ("FIELD_INVALID", {"command": "true", "writable_paths": ["/srv"]}),
+        ("FIELD_INVALID", {"command": "true", "target": {"mode": "ALL", "stop_after": 1}}),
+        ("FIELD_INVALID", {"command": "true", "target": {"mode": "ALL"}, "launcher": "ssh"}),
+        ("CRON_SYNTAX", {"command": "true", "schedule": "0 0 12 ? * 6"})]],
+    ("ExecutionService.Enqueue", "FIELD_INVALID / ", {"job": "bare-~", "target": {"wave": 2}, "validate_only": True}),
     ("JobService.CreateJob", "NAME_INVALID", {"job": {"handler": "h"}}),
     ("JobService.CreateJob", "", {"job": {"name": "camelCase-~", "handler": "h"}}),
     ("JobService.CreateJob", "NAME_INVALID", {"job": {"name": "No Spaces ~", "handler": "h"}}),

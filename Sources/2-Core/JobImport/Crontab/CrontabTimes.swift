@@ -68,7 +68,6 @@ struct CrontabTimes {
       if !notes.isEmpty, !text.contains("H") {
         notes[notes.count - 1] += "; the job runs \(parsed.words)"
       }
-      if let warning = parsed.warning { notes.append(warning) }
     } catch {
       neverMatches = error.reason == .neverFires
       guard neverMatches else { throw Unimportable("\(error.message); \(error.hint)") }

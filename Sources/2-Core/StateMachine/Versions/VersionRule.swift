@@ -479,6 +479,8 @@ public struct VersionRule: Sendable {
   public static let overlapSeesOtherRuns = VersionRule(since: .v13)
   /// A job runs only on the workers that enforce the resource limits that it sets.
   public static let limitsAreRequired = VersionRule(since: .v13)
+  /// A request that replaces a disabled job or schedule, and omits `enabled`, leaves it disabled.
+  public static let omissionKeepsDisabled = VersionRule(since: .v13)
 }
 
 extension UInt32 {

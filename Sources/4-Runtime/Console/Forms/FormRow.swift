@@ -75,6 +75,15 @@ struct FormRow<Record: WireMessage>: Sendable {
     return row
   }
 
+  /// Whether a map loses an entry, for which `clusterctl job update` needs the flag that clears it.
+  private func dropsKey(_ list: [String], _ values: FormValues) -> Bool {
+    guard ["environment", "labels", "launcher_options"].contains(path) else { return false }
+    let initial = values.fields.first { $0.name == path }?.initial ?? ""
+    let old = items?(initial) ?? initial.split(separator: "\n").map { String($0) }
+    return !Set(old.map { $0.prefix { $0 != "=" } }).isSubset(
+      of: list.map { $0.prefix { $0 != "=" } })
+  }
+
   /// Returns the command with the option that sets this field to the form's value.
   func adding(to command: CLICommand, _ values: FormValues) -> CLICommand {
     let text = isExact ? values[path] : values.text(path)
@@ -95,7 +104,9 @@ struct FormRow<Record: WireMessage>: Sendable {
       if case .choice = field(Record()).kind {
         return command.flag(named: values.flag(path) ? flag : "no-\(flag)")
       }
-      return (items?(text) ?? values.lines(path)).reduce(command) { $0.option(named: flag, $1) }
+      let list = items?(text) ?? values.lines(path)
+      let start = dropsKey(list, values) ? command.flag(named: clearFlag) : command
+      return list.reduce(start) { $0.option(named: flag, $1) }
     }
     switch (path, field(Record()).kind) {
     case (_, .checkbox): return command.flag(named: values.flag(path) ? flag : "no-\(flag)")

@@ -98,8 +98,7 @@ extension Checks {
     }
     for (field, job) in idle.prefix(ManifestCheck.maximum) {
       let text = """
-        an apply rejects this field unless the stored job already has it, because it has no effect: \
-        \(field.reason)
+        an apply rejects this field unless the stored job already has it, because it \(field.problem)
         """
       add(IgnoredFields.pointer(to: field, ofJob: job, in: tree), .fieldInvalid, text)
     }

@@ -36,7 +36,7 @@ extension ServiceContext {
     check: @escaping @Sendable (Request, Checks) throws(Failure) -> Void
   ) {
     node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
-      let checks = Checks(node)
+      let checks = Checks(node, for: call.request)
       handle(call, method, kind) { (body, _) throws(Failure) in
         try check(Request(decoding: body), checks)
         return nil

@@ -10,10 +10,15 @@ internal import Units
 struct Checks: Sendable {
   private let zones: ZoneBundle?
   let version: UInt32
+  /// An ambiguous expression that the cluster has stored must not prevent an edit of another field.
+  private var storedExpressions: Set<String> = []
 
-  init(_ node: Node) {
+  /// - Parameter request: a request that may repeat a stored cron expression.
+  init(_ node: Node, for request: Bytes = []) {
     zones = node.zones
     version = node.machineVersion
+    guard request.firstRange(of: " ? ".utf8) != nil else { return }
+    storedExpressions = node.readMachine { $0.cronExpressionsWithQuestionMark } ?? []
   }
 
   // MARK: JSON
@@ -123,7 +128,9 @@ struct Checks: Sendable {
     _ text: String, anchor: Instant, at field: String, isStored: Bool = false
   ) throws(Failure) -> Recurrence {
     do throws(CronError) {
-      if isStored { return try Recurrence(parsing: text, anchor: anchor) }
+      if isStored || storedExpressions.contains(text) {
+        return try Recurrence(parsing: text, anchor: anchor)
+      }
       // Before version 3, the leader may be a node of release 0.1.0, which must be able to parse
       // the expression.
       return try Recurrence(

@@ -10,8 +10,7 @@ enum IgnoredFields {
 
   /// - Parameter prefix: the path of the message that has the field, followed by a dot.
   static func failure(_ field: FieldWithoutEffect, at prefix: String = "") -> Failure {
-    var failure = Failure.field(
-      prefix + field.path, .fieldInvalid, "has no effect: \(field.reason)")
+    var failure = Failure.field(prefix + field.path, .fieldInvalid, field.problem)
     failure.message = prefix + field.message
     return failure
   }
@@ -33,18 +32,29 @@ enum IgnoredFields {
     }
   }
 
-  /// With a mask, only the fields in the mask are checked, in the job that results from the update.
-  static func check(_ request: UpdateJobRequest) -> Check? {
+  /// With a mask, the job that results from the update is checked. A field outside the mask may lose its
+  /// effect, but must not become harmful.
+  /// - Parameter deniesNetwork: whether the encoded job has `resources.network` with the value false.
+  static func check(_ request: UpdateJobRequest, deniesNetwork: Bool) -> Check? {
     guard let job = request.job else { return nil }
     guard !request.updateMask.isEmpty else { return check(jobs: [job]) { _ in "job" } }
     return { machine in
       guard let stored = machine.writtenJob(job.name.isEmpty ? job.id : job.name),
         let result = machine.job(stored, after: request)
       else { return nil }
-      let named = added(to: result, since: stored).first { field in
-        request.updateMask.contains { path in
-          zip(parts(of: path), parts(of: field.path)).allSatisfy { $0 == $1 }
-        }
+      var fields = added(to: result, since: stored)
+      // A mask that names the field without a value removes it, if the job has it.
+      let namesNetwork = request.updateMask.contains("resources.network")
+      if result.isolation != .sandbox, result.resources?.network != true,
+        deniesNetwork || namesNetwork && stored.resources?.network != true
+      {
+        fields.append(.deniedNetwork)
+      }
+      let named = fields.first { field in
+        field.isHarmful
+          || request.updateMask.contains { path in
+            zip(parts(of: path), parts(of: field.path)).allSatisfy { $0 == $1 }
+          }
       }
       return named.map { failure($0, at: "job.") }
     }
@@ -110,9 +120,9 @@ enum IgnoredFields {
     // The name of a listener can depend on the stored module.
     guard let names = machine.handlers(declaredBy: request)?.handlers.map(\.job) else { return nil }
     for (index, (job, name)) in zip(jobs, names).enumerated() {
-      guard let field = added(to: job, since: machine.writtenJob(name)).first else { continue }
-      let path = "manifest" + pointer(to: field, ofJob: index, in: manifest)
-      return failure(FieldWithoutEffect(path, field.reason))
+      guard var field = added(to: job, since: machine.writtenJob(name)).first else { continue }
+      field.path = "manifest" + pointer(to: field, ofJob: index, in: manifest)
+      return failure(field)
     }
     return nil
   }
@@ -167,6 +177,13 @@ enum IgnoredFields {
       FieldWithoutEffect("wait", "a dry run starts no execution to wait for; remove it"))
   }
 
+  static func check(_ request: RunCommandRequest) throws(Failure) -> Check {
+    if request.target?.stopsInVain == true {
+      throw failure(FieldWithoutEffect("target.stop_after", Target.noWavesToStop, isHarmful: true))
+    }
+    return { $0.unknownHost(in: request.placement, for: request.target).map { failure($0) } }
+  }
+
   static func check(_ request: RequeueExecutionsRequest) throws(Failure) {
     guard request.payload.isEmpty, !request.contentType.isEmpty else { return }
     throw failure(
@@ -180,11 +197,21 @@ enum IgnoredFields {
     /// For each job, the path of the first request that relies on the job for its key.
     private var keyless: [(job: String, prefix: String)] = []
     private var jobs: Set<String> = []
+    /// The options whose effect depends on the job, without the repetitions that a batch usually has.
+    private var options: [(request: EnqueueRequest, prefix: String)] = []
 
     mutating func add(_ request: EnqueueRequest, at prefix: @autoclosure () -> String)
       throws(Failure)
     {
       try IgnoredFields.check(request.target, at: prefix())
+      if request.target != nil || request.placement != nil || request.retry != nil
+        || request.timeouts != nil
+      {
+        var own = EnqueueRequest(job: request.job)
+        (own.target, own.placement) = (request.target, request.placement)
+        (own.retry, own.timeouts) = (request.retry, request.timeouts)
+        if own != options.last?.request { options.append((own, prefix())) }
+      }
       // Apply rejects the other rules if they have no key.
       guard let rule = request.deduplication, rule.conflict == .keep || rule.conflict == .refuse,
         request.dedupKey.isEmpty, rule.keyPointer.isEmpty, jobs.insert(request.job).inserted
@@ -193,8 +220,12 @@ enum IgnoredFields {
     }
 
     var check: Check? {
-      guard !keyless.isEmpty else { return nil }
-      return { [keyless] machine in
+      guard !keyless.isEmpty || !options.isEmpty else { return nil }
+      return { [keyless, options] machine in
+        for (request, prefix) in options {
+          guard let field = machine.fieldWithoutEffect(in: request) else { continue }
+          return IgnoredFields.failure(field, at: prefix)
+        }
         guard !machine.version.follows(.payloadKeys) else { return nil }
         for (name, prefix) in keyless {
           guard let job = machine.writtenJob(name), job.deduplication == nil else { continue }

@@ -119,7 +119,6 @@ struct PreviewCall {
           ?? recurrence
       }
       response.words = "\(recurrence.words), \(state.zone)"
-      if let warning = recurrence.warning { response.warnings = [warning] }
     }
     return response
   }

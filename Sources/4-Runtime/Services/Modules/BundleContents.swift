@@ -8,8 +8,8 @@ struct BundleContents: Sendable {
   private var files: Set<String> = []
   /// For each file with the extension of a function, whether the file is a script.
   private var isScript: [String: Bool] = [:]
-  /// Maps a file to a function that it defines but would never call when run as a script.
-  private var uncalled: [String: String] = [:]
+  /// The shell scripts that have Windows line ends near their start.
+  private(set) var windowsScripts: Set<String> = []
 
   /// This is as slow as unpacking the bundle, so call it on a thread that may block.
   init(_ bundle: Bytes) throws {
@@ -17,27 +17,22 @@ struct BundleContents: Sendable {
       while let entry = try reader.next() {
         guard !entry.isDirectory else { continue }
         files.insert(entry.path)
-        guard HandlerFunction.runtime(ofFile: entry.path) != nil else { continue }
+        let isShell = ["sh", "bash"].contains(ScriptStart.interpreter(of: entry.path))
+        guard isShell || HandlerFunction(defaultOf: entry.path) != nil else { continue }
         var source = Bytes()
-        while source.count <= ScriptWarning.maxBytes, case let piece = try reader.piece(),
+        while source.count <= 64 << 10, case let piece = try reader.piece(),
           !piece.isEmpty
         {
           source += piece
         }
-        add(entry, source)
+        if !isShell {
+          isScript[entry.path] = HandlerFunction.isScript(
+            isExecutable: entry.isExecutable, head: source)
+        } else if source.contains([13, 10]) {
+          windowsScripts.insert(entry.path)
+        }
       }
     }
-  }
-
-  private mutating func add(_ entry: BundleReader.Entry, _ source: Bytes) {
-    if HandlerFunction(defaultOf: entry.path) != nil {
-      isScript[entry.path] = HandlerFunction.isScript(
-        isExecutable: entry.isExecutable, head: source)
-    }
-    // Dependencies contain thousands of files that only export functions, and none of them is a
-    // handler.
-    guard isScript[entry.path] != false, !entry.path.contains("node_modules/") else { return }
-    uncalled[entry.path] = ScriptWarning.uncalledFunction(file: entry.path, source: source)
   }
 
   var functions: BundleFunctions? {
@@ -50,20 +45,13 @@ struct BundleContents: Sendable {
     return HandlerFunction(named: handler).map { files.contains($0.file) } ?? false
   }
 
-  /// Returns a warning if a job with this handler would fail or do nothing, or nil if no problem is
-  /// known.
+  /// Returns a warning if the bundle lacks the file of a job's handler.
   func warning(job: String, handler: String) -> Warning? {
-    if handler.isEmpty || isFunction(handler) { return nil }
-    guard files.contains(handler) else {
-      let file = HandlerFunction(named: handler)?.file ?? handler
-      let hint = HandlerText.hint(handler).map { ": \($0)" } ?? ""
-      let text = "job '\(job)' runs '\(file)', which is not in the bundle\(hint)"
-      return Warning(.handlerNotInBundle, about: handler, message: text)
-    }
-    return uncalled[handler].map {
-      let text = ScriptWarning.sentence(file: handler, function: $0)
-      return Warning(.handlerNotCalled, about: handler, message: text)
-    }
+    if handler.isEmpty || isFunction(handler) || files.contains(handler) { return nil }
+    let file = HandlerFunction(named: handler)?.file ?? handler
+    let hint = HandlerText.hint(handler).map { ": \($0)" } ?? ""
+    let text = "job '\(job)' runs '\(file)', which is not in the bundle\(hint)"
+    return Warning(.handlerNotInBundle, about: handler, message: text)
   }
 }
 

@@ -19,6 +19,7 @@ struct ModuleDeploys {
     let jobs: [Job]
     let needsStoredJobs: Bool
     var warnings: [Warning]
+    var isRollback = false
 
     init(_ body: Bytes, at version: UInt32) {
       request = (try? ApplyModuleRequest(decoding: body)) ?? ApplyModuleRequest()
@@ -46,6 +47,7 @@ struct ModuleDeploys {
       }
       context.definitionWarnings(about: prepared.jobs, for: call) { found in
         var prepared = prepared
+        prepared.isRollback = isRollback
         for (job, warnings) in zip(prepared.jobs, found) {
           prepared.warnings += warnings.map {
             $0.prefixed(with: job.name.isEmpty ? job.handler : job.name)
@@ -59,6 +61,12 @@ struct ModuleDeploys {
   }
 
   private func ignoredField(in prepared: Prepared) -> Failure? {
+    for (index, (job, item)) in zip(prepared.jobs, Self.items(of: prepared.json)).enumerated()
+    where job.isolation != .sandbox && item["resources"]?["network"] == .bool(false) {
+      var field = FieldWithoutEffect.deniedNetwork
+      field.path = "manifest" + IgnoredFields.pointer(to: field, ofJob: index, in: prepared.json)
+      return IgnoredFields.failure(field)
+    }
     guard prepared.needsStoredJobs else { return nil }
     context.node.cache(prepared.manifest)
     return context.node.readMachine {
@@ -85,6 +93,15 @@ struct ModuleDeploys {
           return submit(command, warnings: idle, call, completion)
         }
         let handlers = handlers(of: request)
+        if !prepared.isRollback,
+          let script = handlers.declared.map(\.handler).first(
+            where: contents.windowsScripts.contains)
+        {
+          let why =
+            "\(script) has Windows line ends, which the shell would misread: convert them to LF"
+          let failure = Failure.field("bundle", .fieldInvalid, why)
+          return context.submit(command, after: { $0(failure) }, for: call, completion: completion)
+        }
         var request = request
         if node.machineVersion.follows(.functionHandlers) {
           request.functions = contents.functions
@@ -126,20 +143,24 @@ struct ModuleDeploys {
 
   /// Also reads the manifest's JSON, because a job cannot distinguish a default from an absent key.
   static func ignoredKeyWarnings(about jobs: [Job], in manifest: JSON) -> [Warning] {
-    let capabilities = manifest["capabilities"]
-    var items: [JSON] = []
-    for case .array(let list)? in [
-      capabilities?["jobs"]?["handlers"], capabilities?["events"]?["listeners"],
-    ] { items += list }
-    return zip(jobs, items).flatMap { job, item in
+    zip(jobs, items(of: manifest)).flatMap { job, item in
       let stated = ["retries": "retry.retries", "timeout": "timeouts.attempt"].filter {
         item[$0.key] != nil
       }
-      let warnings = job.withoutShownDefaults(except: Array(stated.values))
-        .launchWarnings(deniesNetwork: item["resources"]?["network"] == .bool(false))
+      let warnings = job.withoutShownDefaults(except: Array(stated.values)).launchWarnings
       return (job.ignoredFieldWarnings() + warnings)
         .map { $0.prefixed(with: job.name.isEmpty ? job.handler : job.name) }
     }
+  }
+
+  /// Returns the manifest's jobs, followed by its listeners.
+  private static func items(of manifest: JSON) -> [JSON] {
+    let parts = manifest["capabilities"]
+    var items: [JSON] = []
+    for case .array(let list)? in [parts?["jobs"]?["handlers"], parts?["events"]?["listeners"]] {
+      items += list
+    }
+    return items
   }
 
   private typealias Handlers = [(job: String, handler: String)]

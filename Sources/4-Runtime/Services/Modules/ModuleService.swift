@@ -39,7 +39,7 @@ struct ModuleService {
     node.serve(into: &router, Method.validateManifest, .read) { call in
       do throws(Failure) {
         let request = try ValidateManifestRequest(decoding: call.request)
-        let checks = Checks(node)
+        let checks = Checks(node, for: call.request)
         let isAccepted = node.runOffLoop(bytes: max(call.request.count, 16 << 10)) {
           checks.validate(request).encoded()
         } then: {
@@ -56,7 +56,7 @@ struct ModuleService {
   /// version can read.
   private func apply(_ router: inout Router, _ method: Messages.Method, _ deploys: ModuleDeploys) {
     context.node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
-      let checks = Checks(context.node)
+      let checks = Checks(context.node, for: call.request)
       // The request is converted on another thread.
       let converted = Mutex<ManifestSource?>(nil)
       context.handle(call, method, .applyModule) { command in

@@ -3,8 +3,8 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// Finds the workspaces and outputs that a flow cannot use, and reboots that a job does not expect. It
-/// reads commands, so it runs on another thread.
+/// Finds the workspaces and outputs that a flow cannot use. It reads commands, so it runs on another
+/// thread.
 struct DefinitionWarnings {
   private let jobs: [String: Job]
   /// The outputs that each job visibly writes, by the job's name.
@@ -18,14 +18,8 @@ struct DefinitionWarnings {
       .merging(defined.map { ($0.name, $0) }) { $1 }
   }
 
-  /// A quick test that excludes most jobs.
-  static func mayApply(to job: Job) -> Bool {
-    !job.steps.isEmpty || job.successExitCodes.contains(255)
-  }
-
   mutating func warnings(about job: Job) -> [Warning] {
     missingWorkspaces(of: job).compactMap { $0.warning(.fieldWithoutEffect) }
-      + Self.reboots(of: job).compactMap { $0.warning(.rebootNotExpected) }
       + unusableOutputs(of: job).compactMap { $0.warning(.fieldWithoutEffect) }
       + Self.parallelStarts(of: job).compactMap { $0.warning(.stepsStartAtOnce) }
   }
@@ -43,7 +37,7 @@ struct DefinitionWarnings {
     return [Finding("needs", first, text)]
   }
 
-  /// One kind of problem, and the steps that have it. A job's own command is a step without a name.
+  /// One kind of problem, and the steps that have it.
   private struct Finding {
     let (key, steps, text): (String, [FlowStep], String)
 
@@ -52,10 +46,10 @@ struct DefinitionWarnings {
     }
 
     func warning(_ code: Warning.Code) -> Warning? {
-      guard let first = steps.first else { return nil }
+      guard !steps.isEmpty else { return nil }
       let names = steps.prefix(5).map { "'\($0.name)'" }.joined(separator: ", ")
       let more = steps.count > 5 ? " and \(steps.count - 5) more" : ""
-      let subject = first.name.isEmpty ? "" : "step\(steps.count > 1 ? "s" : "") \(names)\(more): "
+      let subject = "step\(steps.count > 1 ? "s" : "") \(names)\(more): "
       return Warning(code, about: key, message: subject + text)
     }
   }
@@ -65,47 +59,13 @@ struct DefinitionWarnings {
   // MARK: Workspaces
 
   private func missingWorkspaces(of flow: Job) -> [Finding] {
-    let steps = flow.steps
-    let outside = steps.filter { step in
-      (!flow.workspace || !step.on.isEmpty || step.spread == true)
-        && CommandNames(step.command).required.contains("CARILLON_WORKSPACE")
-    }
-    let advice =
-      flow.workspace ? "a step with 'on' or 'spread' leaves it" : "set workspace: true on the job"
-    return [
-      Finding(
-        "workspace", outside,
-        "the command uses $CARILLON_WORKSPACE, but has no workspace: \(advice)"),
+    [
       Finding(
         "shareWorkspace",
-        steps.filter {
+        flow.steps.filter {
           $0.shareWorkspace != nil && flow.workspace && job(of: $0)?.workspace == false
         },
-        "shareWorkspace has no effect, because the step's job has no workspace"),
-    ]
-  }
-
-  // MARK: Reboots
-
-  private static func reboots(of job: Job) -> [Finding] {
-    guard job.successExitCodes.contains(255) else { return [] }
-    // A command without a launcher runs over SSH whenever a run selects an SSH host.
-    let commands = (job.steps + [FlowStep(command: job.command)]).filter { !$0.command.isEmpty }
-      .map { (step: $0, work: $0.name.isEmpty ? job : job.running(step: $0.name)) }
-      .filter { ["", "ssh"].contains($0.work.launcher) && $0.work.isolation != .sandbox }
-      .filter { !$0.work.expectReboot }
-    let advice =
-      "set expectReboot: true" + (job.steps.isEmpty ? "" : " on the step that reboots")
-      + (commands.allSatisfy(\.work.launcher.isEmpty)
-        ? "" : ", and use a host from 'clusterctl host add' instead of the launcher")
-    return [
-      Finding(
-        "expectReboot", commands.map(\.step),
-        """
-        255 is a success exit code, so a lost SSH connection counts as a success\
-        \(job.steps.isEmpty ? "" : " in every step"), even if it interrupts the command: remove 255; \
-        for a reboot, \(advice)
-        """)
+        "shareWorkspace has no effect, because the step's job has no workspace")
     ]
   }
 
@@ -201,7 +161,7 @@ extension ServiceContext {
   func definitionWarnings(
     about jobs: [Job], for call: NodeCall, then done: @escaping ([[Warning]]) -> Void
   ) {
-    guard node.machineVersion.follows(.editions), jobs.contains(where: DefinitionWarnings.mayApply)
+    guard node.machineVersion.follows(.editions), jobs.contains(where: { !$0.steps.isEmpty })
     else { return done([]) }
     let stored = node.readMachine {
       $0.encodedJobs(

@@ -5,32 +5,15 @@ internal import Units
 extension Job {
   /// Returns warnings about fields that are not rejected, because a run or a worker can give them an
   /// effect, or because they have their default values. For an update, call this on the resulting job.
-  ///
-  /// - Parameter deniesNetwork: whether the request explicitly sets `resources.network` to false,
-  ///   which a decoded message cannot show.
-  func launchWarnings(deniesNetwork: Bool) -> [Warning] {
+  var launchWarnings: [Warning] {
     var warnings: [Warning] = []
-    let outside = "it applies only in a sandbox; set the job's isolation to sandbox"
-    let isOutside = isolation != .sandbox
-    for (path, isIdle, why) in [
-      ("writable_paths", isOutside && !writablePaths.isEmpty, outside),
-      ("resources.network", isOutside && deniesNetwork, outside),
-      (
-        "retry.multiplier_permille", retry?.backoff == .fixed && retry?.multiplierPermille != 0,
-        "the backoff is fixed"
-      ),
-    ] where isIdle {
-      warnings.append(
-        Warning(.fieldWithoutEffect, about: path, message: "\(path) has no effect: \(why)"))
+    if retry?.backoff == .fixed, retry?.multiplierPermille != 0 {
+      let path = "retry.multiplier_permille"
+      let text = "\(path) has no effect: the backoff is fixed"
+      warnings.append(Warning(.fieldWithoutEffect, about: path, message: text))
     }
     warnings += targetWarnings + stepWarnings + optionWarnings(launcherOptions, of: launcher)
     warnings += steps.flatMap { optionWarnings($0.launcherOptions, of: $0.launcher) }
-    for step in steps.withImpliedNeeds where step.when == .failure && step.needs.isEmpty {
-      let text = """
-        step '\(step.name)' never runs: it runs only after a failure, but depends on no other step
-        """
-      warnings.append(Warning(.fieldWithoutEffect, about: "steps", message: text))
-    }
     return warnings
   }
 
@@ -63,7 +46,7 @@ extension Job {
   /// These are not errors, because `clusterctl run --target` sends the job's waves with its request.
   private var targetWarnings: [Warning] {
     guard let target else { return [] }
-    return (target.ignoredFieldWarnings + target.warnings(forLauncher: launcher)).map {
+    return target.ignoredFieldWarnings.map {
       Warning(.fieldWithoutEffect, about: "target", message: $0)
     }
       + target.fieldsWithoutWaves.map {

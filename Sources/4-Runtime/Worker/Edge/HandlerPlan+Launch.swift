@@ -20,7 +20,7 @@ extension HandlerPlan {
     let text = Bytes(launch.command.utf8)
     guard text.starts(with: "#!".utf8) else {
       try check(program: shell, as: "shell")
-      return .command([shell, "-c", launch.command], warning: nil)
+      return .command([shell, "-c", launch.command])
     }
     if let problem = ScriptStart.problem(of: Bytes(text.prefix(ScriptStart.length))) {
       throw .init(description: "the script \(problem.what); \(problem.hint)")

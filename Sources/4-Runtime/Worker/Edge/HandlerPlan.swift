@@ -156,7 +156,7 @@ struct HandlerPlan: Sendable {
     let isBlind = hidesFiles && !HostFiles.isRoot && start.sandbox == nil && launcherCall == nil
     let blindTool =
       isBlind ? HostHint.blindTool(in: launch.command, keepsBackground: launch.keepBackground) : nil
-    if let warning = program.warning ?? blindTool { warnings.append(warning) }
+    if let blindTool { warnings.append(blindTool) }
     return (start, warnings.isEmpty ? nil : warnings.joined(separator: "; "))
   }
 
@@ -164,7 +164,7 @@ struct HandlerPlan: Sendable {
     -> [String]
   {
     switch program {
-    case .command(let arguments, _): return arguments
+    case .command(let arguments): return arguments
     case .script(let interpreter, let text):
       try HostFiles.write(text, to: scratch + "/script", mode: 0o700)
       return interpreter + [scratch + "/script"]

@@ -4,8 +4,8 @@ import Units
 
 /// The program that a handler name refers to, among the files of its module or of the worker.
 enum HandlerProgram: Hashable, Sendable {
-  /// A program or script, with a warning if running it would do nothing.
-  case command([String], warning: String?)
+  /// A program or script.
+  case command([String])
   case function(HandlerFunction)
   /// A job's command that begins with `#!`.
   case script(interpreter: [String], text: Bytes)
@@ -14,8 +14,6 @@ enum HandlerProgram: Hashable, Sendable {
   struct Refusal: Error, CustomStringConvertible {
     let description: String
   }
-
-  var warning: String? { if case .command(_, let warning) = self { warning } else { nil } }
 
   /// Looks up the handler `name` in `root`. Blocks on disk I/O.
   ///
@@ -39,7 +37,7 @@ enum HandlerProgram: Hashable, Sendable {
     }
     let isExecutable = HostFiles.isExecutable(file)
     let mayOnlyExport = HandlerFunction.runtime(ofFile: name) != nil
-    let limit = mayOnlyExport ? ScriptWarning.maxBytes + 1 : ScriptStart.length
+    let limit = mayOnlyExport ? UncalledFunction.maxBytes + 1 : ScriptStart.length
     let source = HostFiles.contents(file, limit: limit) ?? []
     if let function = HandlerFunction(defaultOf: name),
       !HandlerFunction.isScript(isExecutable: isExecutable, head: source)
@@ -47,14 +45,16 @@ enum HandlerProgram: Hashable, Sendable {
       self = .function(function)
       return
     }
-    let warning = ScriptWarning.sentence(file: name, source: source)
+    if let problem = UncalledFunction.problem(file: name, source: source) {
+      throw Refusal(description: problem)
+    }
     if isExecutable {
       if let problem = ScriptStart.problem(of: Bytes(source.prefix(ScriptStart.length))) {
         throw Refusal(description: "'\(name)' \(problem.what); \(problem.hint)")
       }
-      self = .command([file], warning: warning)
+      self = .command([file])
     } else if let interpreter = ScriptStart.interpreter(of: name) {
-      self = .command(["/usr/bin/env", interpreter, file], warning: warning)
+      self = .command(["/usr/bin/env", interpreter, file])
     } else {
       throw Refusal(
         description: """

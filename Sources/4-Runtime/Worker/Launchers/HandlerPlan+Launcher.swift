@@ -35,7 +35,7 @@ extension HandlerPlan {
           """)
     }
     let attempt = call.verb == .check ? [] : [lease.execution, String(lease.attempt)]
-    return .command([program, call.verb.rawValue] + attempt, warning: nil)
+    return .command([program, call.verb.rawValue] + attempt)
   }
 
   /// Turns the start of a command into a call of its launcher, and returns the launcher's environment.

@@ -209,7 +209,7 @@ extension GivenFields {
   /// Returns the job that results from applying the given flags to `values`.
   func job(_ values: FieldValues, isNew: Bool = false) async throws -> Job {
     let stated = try await applied(to: values) { try MomentText.local(.future).read($0, $1).local }
-    if isNew { Terminal.warn(StatedJob.warnings(stated)) }
+    if isNew { try StatedJob.checkNetwork(stated) }
     return try StatedJob.job(stated)
   }
 }
@@ -220,8 +220,9 @@ struct JobUpdate: ClusterCommand {
     abstract: "Change the given settings of a job.",
     discussion: """
       An empty value, such as --retry-delay '', resets a setting to its default. A flag that \
-      can be repeated replaces the whole list: --label replaces all labels, and --env all \
-      environment variables. To change a single variable, use --set-env or --unset-env. To change \
+      can be repeated replaces the whole list. To drop existing entries with --label, --env or --with, \
+      also give --no-labels, --no-env or --no-launcher-options. To change a single variable, use \
+      --set-env or --unset-env. To change \
       a single step, use --set-step or --unset-step. --param is an exception: it adds or replaces one \
       parameter and keeps the others.
 
@@ -277,7 +278,6 @@ struct JobUpdate: ClusterCommand {
     let update = try await request(for: stored)
     let changed: Job = try await cluster.write(Methods.JobService.updateJob, update)
     Terminal.warn(warnings(from: stored, to: changed))
-    if !param.isEmpty { Terminal.warn(ParameterFlags.warnings(from: stored, to: changed)) }
     let fields = paths.joined(separator: ", ")
     Printer(format: cluster.output).object(changed, name: changed.name) {
       if dryRun { return ["job \(changed.name) would be updated: \(fields)"] }
@@ -313,40 +313,38 @@ struct JobUpdate: ClusterCommand {
     job.steps = try StepFlags.steps(job.steps, setting: setStep, unsetting: unsetStep)
     job.payloadSchema = try ParameterFlags.schema(
       job.payloadSchema, setting: param, removing: unsetParam)
+    try checkRemovals(from: stored, in: job)
+    if !param.isEmpty { try ParameterFlags.checkChoices(from: stored, to: job, except: unsetParam) }
     return UpdateJobRequest(
       job: job, updateMask: mask, expectedVersion: stored.version, validateOnly: dryRun)
   }
 
-  /// Reports the values that `--env` and `--label` remove, since these flags look as if they only
-  /// add values.
+  /// `--env`, `--label` and `--with` look as if they only add values, so they remove none unasked.
+  private func checkRemovals(from stored: Job, in job: Job) throws(Problem) {
+    let changesLauncher = paths.contains("launcher") && job.launcher != stored.launcher
+    for (path, old, new) in [
+      ("environment", stored.environment.filter { !unsetEnv.contains($0.key) }, job.environment),
+      ("labels", stored.labels, job.labels),
+      ("launcher_options", changesLauncher ? [] : stored.launcherOptions, job.launcherOptions),
+    ] {
+      let lost = old.map(\.key).filter { key in !new.contains { $0.key == key } }
+      guard !lost.isEmpty, let row = settings.given.rowWithoutClearFlag(for: path) else { continue }
+      let keep = path == "environment" ? "use --set-env instead" : "repeat them"
+      throw Problem(
+        "--\(row.flag) replaces the whole list, and would remove \(lost.joined(separator: ", "))",
+        hint: "to keep them, \(keep); to remove them, add --\(row.clearFlag ?? "")", status: .usage)
+    }
+  }
+
   func warnings(from stored: Job, to changed: Job) -> [String] {
-    func dropped(_ member: KeyPath<Job, [Label]>, _ path: String, except: [String] = []) -> String?
-    {
-      guard settings.given[path]?.isEmpty == false else { return nil }
-      let kept = changed[keyPath: member].map(\.key) + except
-      let names = stored[keyPath: member].map(\.key).filter { !kept.contains($0) }
-      return names.isEmpty ? nil : names.joined(separator: ", ")
-    }
     let verb = dryRun ? "would remove" : "removed"
-    let variables = dropped(\.environment, "environment", except: unsetEnv).map {
-      """
-      --env replaces all variables, and \(verb) \($0); use --set-env to change one and keep the \
-      others
-      """
-    }
-    let labels = dropped(\.labels, "labels").map {
-      "--label replaces all labels, and \(verb) \($0)"
-    }
-    let options = dropped(\.launcherOptions, "launcher_options").map {
-      "--with replaces all of the launcher's options, and \(verb) \($0)"
-    }
     let unknown = unsetEnv.filter { name in !stored.environment.contains { $0.key == name } }
     let kept = (changed.parameters?.names ?? []) + unsetParam
     let lost = (stored.parameters?.names ?? []).filter { !kept.contains($0) }.joined(
       separator: ", ")
     let parameters =
       lost.isEmpty ? nil : "changing the payload schema \(verb) these parameters: \(lost)"
-    return [variables, labels, options, parameters].compactMap { $0 }
+    return [parameters].compactMap { $0 }
       + unknown.map { "--unset-env: the job has no variable '\($0)'" }
   }
 }

@@ -60,18 +60,20 @@ package enum ParameterFlags {
     }
   }
 
-  /// Warns about parameters that have lost their choices or their type, which happens when `--param` was
-  /// meant to change only a default.
-  static func warnings(from old: Job, to new: Job) -> [String] {
-    let before = old.parameters?.all ?? []
-    return (new.parameters?.all ?? []).compactMap { now in
+  /// Rejects a parameter that would lose its choices or its type, which happens when `--param` was meant
+  /// to change only a default.
+  static func checkChoices(from old: Job, to new: Job, except removed: [String]) throws(Problem) {
+    let before = old.parameters?.all.filter { !removed.contains($0.name) } ?? []
+    for now in new.parameters?.all ?? [] {
       guard now.choices.isEmpty, let was = before.first(where: { $0.name == now.name }),
         !was.choices.isEmpty || was.type != "string" && now.type == "string"
-      else { return nil }
-      return """
-        '\(now.text)' accepts more values than '\(was.text)', which it replaces; to change only the \
-        default, repeat the type and the choices, as in NAME:integer=1|*2
-        """
+      else { continue }
+      throw Problem(
+        "--param '\(now.text)' accepts more values than '\(was.text)', which it would replace",
+        hint: """
+          to change only the default, repeat the type and the choices, as in NAME:integer=1|*2; to drop \
+          them, add --unset-param \(now.name)
+          """, status: .usage)
     }
   }
 

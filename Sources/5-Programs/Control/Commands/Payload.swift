@@ -3,7 +3,7 @@ package import Units
 /// Reads payloads given as JSON on the command line, as `@file`, or as `@-` for standard input.
 package enum Payload {
   /// - Parameters:
-  ///   - noun: the name of the value in the warning about an empty file.
+  ///   - noun: the name of the value in the error about an empty file.
   ///   - isJSON: whether a file is decoded and validated. Otherwise its bytes are used unchanged.
   package static func read(_ text: String, as noun: String = "payload", isJSON: Bool = true) throws
     -> Bytes
@@ -18,11 +18,12 @@ package enum Payload {
       throw Problem("file \(path) does not exist", status: .missing)
     }
     let name = path == "-" ? "standard input" : path
-    if bytes.isEmpty {
-      Terminal.printError("warning: \(name) is empty, so there is no \(noun)")
-    } else if isJSON {
-      try JSONFile.check(bytes, of: name)
+    // The program that should have written the file has probably failed.
+    guard !bytes.isEmpty else {
+      throw Problem(
+        "\(name) is empty", hint: "for no \(noun), give an empty value, as in ''", status: .data)
     }
+    if isJSON { try JSONFile.check(bytes, of: name) }
     return bytes
   }
 

@@ -118,6 +118,8 @@ struct GivenFields: Sendable {
   let type: MessageType
   /// The given flags with their values. A row without values clears its field.
   private var rows: [(row: FlagRow, texts: [String])] = []
+  /// The maps that were given both new entries and the flag that removes the old ones.
+  private var cleared: Set<String> = []
 
   init(type: MessageType) { self.type = type }
 
@@ -133,6 +135,11 @@ struct GivenFields: Sendable {
   func flag(for path: String) -> String? {
     rows.first { $0.row.path == path && !$0.texts.isEmpty && $0.texts != ["false"] }
       .map { "--" + $0.row.flag }
+  }
+
+  /// Returns the flag that has given a map its entries, unless the flag that clears it was given too.
+  func rowWithoutClearFlag(for path: String) -> FlagRow? {
+    cleared.contains(path) ? nil : rows.first { $0.row.path == path && !$0.texts.isEmpty }?.row
   }
 
   /// Applies the given flags to `values`. An empty text removes a value.
@@ -206,7 +213,11 @@ struct GivenFields: Sendable {
       if isUpdate, let clear = row.clearFlag,
         try container.decode(Flag<Bool>.self, forKey: FlagKey(stringValue: clear)).wrappedValue
       {
-        rows.append((row, []))
+        if !texts.isEmpty, row.kind(in: type) == .labels {
+          cleared.insert(row.path)
+        } else {
+          rows.append((row, []))
+        }
       }
     }
   }

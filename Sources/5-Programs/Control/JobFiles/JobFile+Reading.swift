@@ -15,7 +15,6 @@ extension JobFile {
       let name = path == "-" ? "standard input" : path
       all += try FileObject.documents(file: name, text: text).flatMap(jobs)
     }
-    Terminal.warn(all.flatMap(\.warnings))
     var first: [String: FileObject] = [:]
     for wanted in all {
       guard let earlier = first.updateValue(wanted.source, forKey: wanted.job.name) else {

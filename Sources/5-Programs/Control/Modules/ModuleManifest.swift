@@ -44,6 +44,9 @@ package struct ModuleManifest {
   /// - Throws: If the directory has no manifest, or the manifest is not valid JSON or YAML.
   package init(in root: String) throws(Problem) {
     let names = ModuleManifest.fileNames(in: root)
+    guard names.count < 2 else {
+      throw Problem("\(root) \(ManifestSource.conflict(between: names))", status: .data)
+    }
     fileName = names.first ?? ModuleManifest.fileName
     let path = "\(root)/\(fileName)"
     self.path = path
@@ -61,12 +64,6 @@ package struct ModuleManifest {
     } catch {
       throw JSONFile.problem(error, in: text, of: path)
     }
-    for warning in source.warnings {
-      warnings.append("\(path), line \(warning.position.line): \(warning.sentence)")
-    }
-    for other in names.dropFirst() {
-      warnings.append("\(root)/\(other) is ignored, because \(fileName) is the manifest")
-    }
     let tree = try JSONFile.tree(self.text, of: path)
     if case .object = tree, tree["name"] == nil {
       throw Problem(
@@ -81,7 +78,7 @@ package struct ModuleManifest {
     check(capabilities?["events"]?["listeners"], at: "/capabilities/events/listeners", in: root)
   }
 
-  /// Returns the names of the manifests in a directory, beginning with the one that is used.
+  /// Returns the names of the manifests in a directory.
   package static func fileNames(in folder: String) -> [String] {
     ManifestSource.fileNames.filter { HostFiles.isFile("\(folder)/\($0)") }
   }
@@ -126,10 +123,6 @@ package struct ModuleManifest {
         let name = entry["name"]?.text ?? entry["handler"]?.text ?? ""
         warnings.append(
           "the timeout of \(name) is \(timeout) ms; if you meant seconds, write \"\(timeout)s\"")
-      }
-      if entry["placement"]?["required"]?.isBlankText == true {
-        let place = prefix(forField: "manifest\(pointer)/\(index)/placement/required")
-        warnings.append((place.isEmpty ? "\(path): " : place) + StatedJob.emptyPlacement)
       }
       guard let handler = entry["handler"]?.text else { continue }
       do throws(Problem) {
@@ -202,8 +195,8 @@ package struct ModuleManifest {
         "\(handler) has Windows line endings, which the shell would misread",
         hint: "save the file with Unix line endings (LF)", status: .data)
     }
-    if let warning = ScriptWarning.sentence(file: handler, source: bytes) {
-      warnings.append(warning)
+    if let problem = UncalledFunction.problem(file: handler, source: bytes) {
+      throw Problem(problem, code: "HANDLER_INVALID", status: .data)
     }
     return nil
   }

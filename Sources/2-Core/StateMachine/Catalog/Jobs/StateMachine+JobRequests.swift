@@ -75,6 +75,10 @@ extension StateMachine {
     let old = jobs[version: jobs[job: slot].current].definition
     var merged = try JobValidation.merge(before, new, request.updateMask, at: version)
     merged.name = jobs[job: slot].name
+    let omitsEnabled = request.updateMask.isEmpty && new.enabled == nil && restored == nil
+    if omitsEnabled, before.enabled == false, version.follows(.omissionKeepsDisabled) {
+      merged.enabled = false
+    }
     let scheduleSet = try planSchedules(restoring: restored, ofJob: slot)
     if let restored, scheduleSet != nil {
       merged.enabled =
@@ -130,7 +134,7 @@ extension StateMachine {
   {
     guard request.updateMask.isEmpty, let new = request.job else { return [] }
     var warnings: [Warning] = []
-    if before.enabled == false, new.enabled == nil {
+    if before.enabled == false, new.enabled == nil, !version.follows(.omissionKeepsDisabled) {
       let record = jobs[job: slot].disableRecord
       let author = record.map { $0.author.isEmpty ? "" : " by \($0.author)" } ?? ""
       let note = record.map { $0.note.isEmpty ? "" : " (\($0.note))" } ?? ""

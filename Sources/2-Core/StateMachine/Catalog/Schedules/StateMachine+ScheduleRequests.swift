@@ -65,10 +65,13 @@ extension StateMachine {
       Rendering.schedule(self, index), message, request.updateMask, at: version)
     merged.name = schedules[index].name
     if !version.follows(.scheduleOptions) { ScheduleState.Options().fill(&merged) }
+    var isEnabledByOmission =
+      request.updateMask.isEmpty && message.enabled == nil && !schedules[index].isEnabled
+    if isEnabledByOmission, version.follows(.omissionKeepsDisabled) {
+      (merged.enabled, isEnabledByOmission) = (false, false)
+    }
     let definition = try ScheduleValidation.definition(merged, settings, "schedule")
     try checkReferences(of: definition)
-    let isEnabledByOmission =
-      request.updateMask.isEmpty && message.enabled == nil && !schedules[index].isEnabled
     if !request.validateOnly {
       updateSchedule(at: index, to: definition, principal: command.principal, &output)
       if schedules[index].isDisabledByFile, request.updateMask.contains("enabled") {

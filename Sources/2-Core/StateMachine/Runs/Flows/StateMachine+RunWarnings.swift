@@ -1,8 +1,47 @@
-import Messages
+public import Messages
 import Units
 
 /// Finds the options of a request that reach no part of its run.
 extension StateMachine {
+  /// Returns the first option for which the leader rejects a request to run a job, before it is logged.
+  public func fieldWithoutEffect(in request: EnqueueRequest) -> FieldWithoutEffect? {
+    guard let job = jobs.slot(nameOrID: request.job) else { return nil }
+    let flow = flowDefinition(of: job)
+    if let flow, !flow.steps.isEmpty, !flow.hasCommands, let path = request.attemptOptions.first {
+      return FieldWithoutEffect(
+        path, "every step runs another job with that job's settings; set it on the steps' jobs")
+    }
+    let target = request.target.orEmpty.over(flow?.target)
+    // A stored job that has both still runs.
+    if target.isSpread, flow?.target?.isSpread != true,
+      jobs[version: jobs[job: job].current].definition.message.launcher == "ssh"
+    {
+      return FieldWithoutEffect("target", Job.sshOnManyWorkers, isHarmful: true)
+    }
+    if target.stopsInVain, target.stopAfter != flow?.target?.stopAfter {
+      return FieldWithoutEffect("target.stop_after", Target.noWavesToStop, isHarmful: true)
+    }
+    if !target.isSpread, let own = request.target,
+      let field = Target.spreadFields.first(where: { $0.isSet(own) })
+    {
+      return FieldWithoutEffect(field.path, Target.runsOnce)
+    }
+    return unknownHost(in: request.placement, for: target)
+  }
+
+  /// A run on several hosts would leave out a misspelt host of its list, and still complete.
+  public func unknownHost(in placement: Placement?, for target: Target?) -> FieldWithoutEffect? {
+    guard target?.mode == .all,
+      let hosts = try? LabelSelector(placement?.required ?? "", "")?.namedHosts,
+      hosts.count > 1, let name = hosts.first(where: { !knows(host: $0) })
+    else { return nil }
+    let why = """
+      no host is named '\(name.withoutNUL)', so the run would complete without it; correct the name, or \
+      remove it (see 'clusterctl host list')
+      """
+    return FieldWithoutEffect("placement.required", why, isHarmful: true)
+  }
+
   /// Options that concern a worker apply to the hosts, items and command steps of the job itself. A
   /// step that runs another job has that job's settings.
   func warnings(aboutOptionsOf request: EnqueueRequest, job: Int32) -> [String] {
@@ -18,19 +57,10 @@ extension StateMachine {
         """)
     }
     guard version.follows(.runOptionWarnings) else { return warnings }
-    let timeouts = request.timeouts.orEmpty
-    let options: [(path: String, isSet: Bool)] = [
-      ("timeouts.attempt", timeouts.attempt != nil),
-      ("timeouts.progress", timeouts.progress != nil),
-      ("timeouts.kill_grace", timeouts.killGrace != nil),
-      ("timeouts.max_overrun", timeouts.maxOverrun != nil),
-      ("timeouts.without_contact", timeouts.withoutContact != nil),
-      ("retry", request.retry.orEmpty != RetryPolicy()),
-      ("concurrency_key", !request.concurrencyKey.isEmpty && !version.follows(.wholeRuns)),
-    ]
-    warnings += options.filter(\.isSet).map {
+    let hasKey = !request.concurrencyKey.isEmpty && !version.follows(.wholeRuns)
+    warnings += (request.attemptOptions + (hasKey ? ["concurrency_key"] : [])).map {
       """
-      \($0.path) has no effect, because every step runs another job with that job's settings: set it \
+      \($0) has no effect, because every step runs another job with that job's settings: set it \
       on the steps' jobs instead
       """
     }
@@ -39,6 +69,22 @@ extension StateMachine {
         "queue has no effect on the steps, because every step runs another job in that job's queue")
     }
     return warnings
+  }
+}
+
+extension EnqueueRequest {
+  /// The paths of the options that are set, and that only an attempt on a worker uses.
+  fileprivate var attemptOptions: [String] {
+    let timeouts = timeouts.orEmpty
+    let options: [(path: String, isSet: Bool)] = [
+      ("timeouts.attempt", timeouts.attempt != nil),
+      ("timeouts.progress", timeouts.progress != nil),
+      ("timeouts.kill_grace", timeouts.killGrace != nil),
+      ("timeouts.max_overrun", timeouts.maxOverrun != nil),
+      ("timeouts.without_contact", timeouts.withoutContact != nil),
+      ("retry", retry.orEmpty != RetryPolicy()),
+    ]
+    return options.filter(\.isSet).map(\.path)
   }
 }
 
@@ -63,8 +109,8 @@ extension Target {
     return fields.map { ($0.path, "\($0.path) has no effect, because \($0.why): \(remedy)") }
   }
 
-  /// This is not an error, because one SSH address may lead to a different machine from each worker.
-  package func warnings(forLauncher launcher: String) -> [String] {
+  /// Only a stored job gets this warning, because the leader rejects the combination in a request.
+  func warnings(forLauncher launcher: String) -> [String] {
     guard isSpread, launcher == "ssh" else { return [] }
     return [
       """

@@ -92,7 +92,7 @@ enum YAMLEditor {
       "schedule \($0.name) will be deleted"
     }
     let remarks =
-      HTML(text.wanted.warnings.map { .callout(.warning, remark($0)) }) + context.callouts(warnings)
+      context.callouts(warnings)
       + .warnings(deleted + stillDisabled(plan))
     guard let initial else { return remarks + "<p>The definition is valid.</p>" }
     guard plan.hasChanges else { return remarks + #"<p class="muted">No changes to save.</p>"# }

@@ -130,9 +130,10 @@ enum ModuleUpload {
     } catch {
       throw refusal("\(error)")
     }
-    guard let manifestName = names.first(where: { manifests[$0] != nil }),
-      let found = manifests[manifestName]
-    else {
+    guard manifests.count < 2 else {
+      throw refusal("the archive \(ManifestSource.conflict(between: manifests.keys.sorted()))")
+    }
+    guard let (manifestName, found) = manifests.first else {
       let hint = nested.map {
         """
         , only \($0.prefix(bytes: 200)): archive the directory's contents instead of the \

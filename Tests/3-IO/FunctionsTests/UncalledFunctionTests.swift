@@ -2,7 +2,7 @@ import Functions
 import Testing
 import Units
 
-@Suite struct ScriptWarningTests {
+@Suite struct UncalledFunctionTests {
   @Test(arguments: [
     ("a.js", "module.exports = async (context) => {\n  go();\n};", "default"),
     ("a.js", "const fs = require('fs');\nexports.sync = async () => {};", "sync"),
@@ -11,6 +11,7 @@ import Units
     ("a.mjs", "const text = `\nrun();\n`;\nexport function run() {}\nexport const x = 1;", "run"),
     ("a.py", "\"\"\"Text\nmain()\n\"\"\"\nimport os\nN: int = 1\n@cache\ndef go(c):\n  pass", "go"),
     ("a.py", "def main(c):\r\n  pass\r\ndef other():\r\n  pass\r\n", "main"),
+    ("a.py", "def part():\n  pass\ndef run(c):\n  subprocess.run(part())", "run"),
     ("a.py", "\u{FEFF}def go(c):\n  pass", "go"),
     (
       "a.py", "try:\n  import yaml\nexcept ImportError:\n  pass\nlogging.disable()\ndef go(c): 1",
@@ -22,7 +23,7 @@ import Units
     ),
   ])
   func scriptThatOnlyDefinesNamesItsFunction(_ file: String, _ source: String, _ name: String) {
-    #expect(ScriptWarning.uncalledFunction(file: file, source: Bytes(source.utf8)) == name)
+    #expect(UncalledFunction.name(file: file, source: Bytes(source.utf8)) == name)
   }
 
   @Test(arguments: [
@@ -33,9 +34,12 @@ import Units
     ("a.py", "def main():\n  pass\nif __name__ == '__main__':\n  main()"),
     ("a.py", "def main():\n  pass\nstatus = main()"),
     ("a.py", "def main():\n  pass\ntry:\n  main()\nexcept OSError:\n  pass"),
+    ("a.py", "def work(x):\n  pass\ndone = pool.map(work, items)"),
+    ("a.py", "def work(x):\n  pass\ndone = [\n  work(x) for x in items\n]"),
+    ("a.py", "def work():\n  pass\nclass A:\n  def go(self):\n    work()\ndone = A().go()"),
     ("a.py", "import os; os.write(3, b'1')"), ("a.py", ""), ("a.sh", "def main():"),
   ])
   func scriptThatDoesSomethingIsLeftAlone(_ file: String, _ source: String) {
-    #expect(ScriptWarning.sentence(file: file, source: Bytes(source.utf8)) == nil)
+    #expect(UncalledFunction.problem(file: file, source: Bytes(source.utf8)) == nil)
   }
 }
