@@ -143,16 +143,20 @@ def own_full_queue(trial: Trial) -> Phases:
 
 @case
 def secret(trial: Trial) -> Phases:
-    """A follow-up that contains a secret fails, instead of being stored or masked."""
+    """An event or a follow-up that contains a secret fails, instead of being stored or masked."""
     job, secrets = trial.unserved_job(), [{"name": SECRET_NAME}]
-    reads = trial.run({"emit": trial.name, "secret": SECRET_NAME}, secrets=secrets)
+    reads = trial.run({"log": "read", "secret": SECRET_NAME}, secrets=secrets)
+    emits = trial.run({"emit": trial.name, "secret": SECRET_NAME}, secrets=secrets)
     run = trial.run({"enqueue": job, "secret": SECRET_NAME}, secrets=secrets, retry={"retries": 0})
     yield None
     reads.ends("COMPLETED")
+    expect_in("the error", emits.ends("FAILED")["error"].lower(), "secret")
     trial.until("the execution ends", lambda: "endTime" in run.get())
     expect("the follow-ups", trial.payloads(job), [])
     expect_in("the error", run.ends("FAILED")["error"].lower(), "secret")
-    stored = str([run.get(), run.log(), trial.call("GET", f"/events/{trial.name}")])
+    stored = str(
+        [run.get(), run.log(), emits.get(), emits.log(), trial.call("GET", f"/events/{trial.name}")]
+    )
     require(SECRET_VALUE not in stored, "the secret is visible in an error, a log or an event")
 
 

@@ -10,10 +10,11 @@ extension Job {
     [ $carillon_status = 0 ] || (exit $carillon_status); } 2>/dev/null && :; (\u{20}
     """
 
-  /// Gives bash the `echo` of dash. The trap keeps bash from replacing itself with the last program.
+  /// Gives bash the `echo` and the environment of dash.
+  /// The trap keeps bash from replacing itself with the last program, and an array is not exported.
   private static let likeDash = """
     echo() { local IFS=" "; if [ "${1-}" = -n ]; then printf %b "${*:2}"; else printf "%b\\n" "$*"; fi; \
-    }; trap : ERR;\u{20}
+    }; trap : ERR; SHLVL=();\u{20}
     """
 
   /// The command as under `set -e` and `pipefail`. A single statement without a pipeline is unchanged.
