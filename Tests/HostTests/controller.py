@@ -34,7 +34,7 @@ class Cluster:
 
     def ctl(self, words: str, *arguments: str, status: int | None = 0, **options) -> str:
         """Runs clusterctl with the words, split at blanks, and then the arguments as they are."""
-        command = [BIN / "clusterctl", *words.split(), "--timeout", f"{PATIENCE}s", *arguments]
+        command = [BIN / "clusterctl", "--timeout", f"{PATIENCE}s", *words.split(), *arguments]
         return run(*command, status=status, cwd=self.folder, env=self.environment, **options)
 
     def objects(self, words: str, *arguments: str, status: int | None = 0) -> list[dict]:

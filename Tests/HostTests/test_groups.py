@@ -99,7 +99,7 @@ class WithoutAGroupOfItsOwn(HostTest):
         group.wait_for_log("leading")
         ctl = f"{AS_ANN} env HOME=/home/ann clusterctl"
         output = group.sh(
-            f"""{ctl} job create hello --command 'echo hello from $(id -un)' --timeout {PATIENCE}s
+            f"""{ctl} --timeout {PATIENCE}s job create hello --command 'echo hello from $(id -un)'
             {ctl} execution run hello --wait --timeout {PATIENCE}s"""
         )
         self.assertIn("hello from ann", output)

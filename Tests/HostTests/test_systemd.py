@@ -96,7 +96,7 @@ class Services(HostTest):
         show = "cat /sys/fs/cgroup$(cut -d: -f3 /proc/self/cgroup)/memory.max"
         output = self.sh(
             f"""carillon-start --found
-            clusterctl job create show --memory 64MiB --command '{show}' --timeout {PATIENCE}s
+            clusterctl --timeout {PATIENCE}s job create show --memory 64MiB --command '{show}'
             clusterctl execution run show --wait --timeout {PATIENCE}s"""
         )
         self.assertIn(" 67108864\n", output)

@@ -21,8 +21,8 @@ import subprocess
 import tempfile
 import threading
 import time
-from collections.abc import Callable, Iterable, Mapping
-from contextlib import suppress
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import contextmanager, suppress
 from functools import partial
 from pathlib import Path
 from typing import Any, ClassVar, Self, TypeVar
@@ -437,6 +437,18 @@ class Cluster:
     def ctl(self, *arguments: Argument, **options: Any) -> str:
         """Runs clusterctl with the options of `run`, and returns its standard output."""
         return self.run(self.programs / "clusterctl", *arguments, **options).stdout
+
+    def accept_recipients(self, *flags: Argument) -> None:
+        """Names a mail server that is down, so that the cluster accepts email addresses."""
+        server = f"smtp://{HOST}:{free_port()}"
+        self.ctl("notification", "setup", "--smtp", server, "--from", "c@example.org", *flags)
+
+    @contextmanager
+    def accepting_recipients(self) -> Iterator[None]:
+        """Accepts any recipient for a while. Afterwards, their notifications wait for a mail server."""
+        self.accept_recipients("--mail-domain", "example.org")
+        yield
+        self.ctl("notification", "setup", "--smtp", "", "--from", "", "--mail-domain", "")
 
     def _ask(self, *arguments: Argument) -> subprocess.CompletedProcess[str]:
         return self.run(self.programs / "clusterctl", *arguments, statuses=None)

@@ -71,7 +71,7 @@ class WithoutThePackage(unittest.TestCase):
         shutil.rmtree(clone)
         self.machine.sh("systemd-run --service-type=notify '/opt/my tools/bin/clusterd' dev")
         self.machine.sh(
-            "'/opt/my tools/bin/clusterctl' job create one --handler none --timeout 30s"
+            "'/opt/my tools/bin/clusterctl' --timeout 30s job create one --handler none"
         )
 
 

@@ -76,7 +76,7 @@ class OneMachine(unittest.TestCase):
         self.assertEqual(sh(commands, None), "")
         sh("carillon-start; systemctl restart carillon")
         sh(
-            f"""clusterctl job create after --command 'kill $(cat daemon)' --timeout 60s
+            f"""clusterctl --timeout 60s job create after --command 'kill $(cat daemon)'
             grep sleep /proc/$(<{home}/daemon)/cmdline
             clusterctl execution run after --wait --timeout 60s"""
         )

@@ -91,7 +91,7 @@ class OnGlibc234(unittest.TestCase):
 
     def test_a_node_runs_a_command(self):
         output = self.sh(
-            """clusterctl job create version --command 'getconf GNU_LIBC_VERSION' --timeout 90s
+            """clusterctl --timeout 90s job create version --command 'getconf GNU_LIBC_VERSION'
             clusterctl execution run version --wait --timeout 90s"""
         )
         self.assertRegex(output, r"glibc 2\.34\nCOMPLETED")

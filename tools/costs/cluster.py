@@ -62,8 +62,8 @@ class ClockedCluster:
         self.cluster.close()
 
     def control(self, *arguments: str) -> dict:
-        command = [str(self.programs / "clusterctl"), *arguments, "-o", "json"]
-        command += ["--endpoint", f"127.0.0.1:{self.port}", "--timeout", f"{MAX_WAIT_SECONDS}s"]
+        command = [str(self.programs / "clusterctl"), "--timeout", f"{MAX_WAIT_SECONDS}s"]
+        command += [*arguments, "-o", "json", "--endpoint", f"127.0.0.1:{self.port}"]
         with subprocess.Popen(command, env=self.environment, stdout=subprocess.PIPE) as process:
             try:
                 self.until(f"clusterctl {arguments[0]}", lambda: process.poll() is not None, 10)

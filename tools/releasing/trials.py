@@ -17,7 +17,7 @@ from commands import ROOT, ReleaseError, run
 from image_engines import Engines
 
 TIMEOUT = "--timeout=120s"
-CREATE_JOB = "job", "create", "trial", "--command", 'echo "ran on $(clusterd --version)."', TIMEOUT
+CREATE_JOB = TIMEOUT, "job", "create", "trial", "--command", 'echo "ran on $(clusterd --version)."'
 RUN_JOB = "execution", "run", "trial", "--wait", TIMEOUT
 PYTHON_PROGRAM = """
 import threading

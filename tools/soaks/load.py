@@ -72,8 +72,8 @@ class Nodes:
                 path.unlink()
 
     def control(self, *arguments: str) -> str:
-        command = [str(self.programs / "clusterctl"), *arguments, "--endpoint", self.endpoints]
-        return subprocess.check_output([*command, "--timeout", "900s"], text=True)
+        command = [str(self.programs / "clusterctl"), "--timeout", "900s", *arguments]
+        return subprocess.check_output([*command, "--endpoint", self.endpoints], text=True)
 
     def status(self) -> dict:
         status = json.loads(self.control("status", "-o", "json"))

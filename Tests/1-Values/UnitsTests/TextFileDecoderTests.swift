@@ -64,6 +64,36 @@ import Units
     }
   }
 
+  @Test(arguments: ["kettle", " a\tb ", "Größe", "пароль", "密码"])
+  func passwordIsTheSameHoweverAnEditorHasSavedIt(_ password: String) {
+    for end in ["", "\n", "\r\n", "\n\n", "\r\n\r\n", "\r"] {
+      var files = [Bytes((password + end).utf8), Bytes(("\u{FEFF}" + password + end).utf8)]
+      // Without a line end, these characters cannot be told from a random key.
+      if password != "密码" || !end.isEmpty {
+        files += [true, false].map { Self.utf16("\u{FEFF}" + password + end, isBigEndian: $0) }
+      }
+      for file in files {
+        #expect(TextFileDecoder.password(file) == Bytes(password.utf8), "\(file)")
+      }
+    }
+  }
+
+  @Test func binaryKeysAndSeveralLinesStayExact() {
+    var values = ["a\nb\n", "\u{FEFF}a\r\nb\r\n", "\na\n", "a\u{1}\n"].map { Bytes($0.utf8) }
+    var state: UInt64 = 1
+    // These beginnings make a random key look like UTF-16.
+    for start in [[0xFF, 0xFE], [0xFE, 0xFF], [0x41, 0], [0, 0x41], [0xEF, 0xBB, 0xBF]] as [Bytes] {
+      for _ in 0..<200 {
+        let rest = (0..<30).map { _ -> UInt8 in
+          state = state &* 6_364_136_223_846_793_005 &+ 1
+          return UInt8(state >> 56)
+        }
+        values += [start + rest, start + rest.dropLast() + [10]]
+      }
+    }
+    #expect(values.filter { TextFileDecoder.password($0) != $0 } == [])
+  }
+
   @Test(
     arguments: [
       ("60s", 60_000_000), ("1.5s", 1_500_000), ("0.000001500s", 1), ("250ms", 250_000),

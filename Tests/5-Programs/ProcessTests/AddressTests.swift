@@ -47,6 +47,7 @@ extension ProcessTests {
         }
         try cluster.start(0, ["--tls-directory", pki + "/n1"])
         _ = try await ctl("member", "list", "--wait-voters", "1", "--timeout", "60s")
+        _ = try await ctl("notification", "setup", "--no-operators")
         for text in [cluster.log(0), try await ctl("status"), try await ctl("doctor")] {
           #expect(text.contains(command) && text.contains(old), "\(text)")
         }

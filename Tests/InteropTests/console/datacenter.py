@@ -218,7 +218,8 @@ class Datacenter(RestCluster, Site):
         )
         self.post("/issuers", name="company", url="https://id.invalid", clientId="carillon")
         self.post("/pools", name="database", units=20, description="Connections to db1")
-        self.post("/noticeChannels", name="ops", addresses=["ops@example.org"], allJobs=True)
+        with self.accepting_recipients():
+            self.post("/noticeChannels", name="ops", addresses=["ops@example.org"], allJobs=True)
         self.post("/jobs", name="sync-inventory", handler="sync-inventory", queue="rack-b4")
         self.post("/queues/backups:pause", note="until the tape library is repaired")
         self.api.ok("PUT", "/jobs/rotate-keys/disable", {"note": "waits for the new HSM"})

@@ -49,7 +49,8 @@ def process(random):
     secret = f"{PASSWORD}{random.randrange(100)}"
     command = random.choice(["echo ", f"curl https://ann:{secret}@host\necho "])
     variables = some(random, {"A": random.choice(TEXTS), "B": "", "DB_PASSWORD": secret})
-    return {"command": command + random.choice(TEXTS), "environment": variables}
+    # A command with Windows line ends is rejected.
+    return {"command": command + random.choice(TEXTS).replace("\r", ""), "environment": variables}
 
 
 def steps(random):

@@ -78,6 +78,7 @@ class Editors(EditorTest):
             self.assertEqual((violations(self.page), overflow(self.page)), ([], 0))
 
     def test_opening_either_editor_and_saving_changes_nothing(self):
+        self.enterContext(self.site.accepting_recipients())
         jobs = [random_jobs.job(random.Random(seed), f"seed-{seed}") for seed in range(40)]
         names = [job["name"] for job in jobs]
         self.apply(jobs)
@@ -105,6 +106,7 @@ class Editors(EditorTest):
         self.assertEqual(state(), ({n: str(int(v) + 2) for n, v in before[0].items()}, before[1]))
 
     def test_a_text_means_the_same_as_in_job_apply(self):
+        self.enterContext(self.site.accepting_recipients())
         texts = [
             FLOW.format(name="NAME"),
             "name: NAME\ncommand: x\ntarget: {wave: 2}\ntimeout: 90s\n",

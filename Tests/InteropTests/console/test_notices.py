@@ -24,25 +24,49 @@ class Notices(ConsoleTest):
         self.addCleanup(server.shutdown)
         self.tolerate(400)
         self.open("/notices/channels/-/new")
-        self.fill({"Name": "pager", "Webhook URL": f"http://127.0.0.1:{server.server_port}"})
-        self.press("Create", "Send test…", "Send")
-        self.is_refused("is not an allowed host")
+        channel = {"Name": "pager", "Webhook URL": f"http://127.0.0.1:{server.server_port}"}
+        self.fill(channel)
+        self.press("Create")
+        self.sees("is not an allowed host")
+        expect(self.field("Webhook URL")).to_have_attribute("aria-invalid", "true")
         self.open("/notices/-/settings")
         hosts = "Allowed webhook hosts"
         self.fill({hosts: "127.0.0.1/in"})
         self.press("Save")
         expect(self.field(hosts)).to_have_attribute("aria-invalid", "true")
         self.fill({hosts: "127.0.0.1"})
-        self.press("Save", "Channels", "pager", "Send test…", "Send")
+        self.press("Save")
+        self.open("/notices/channels/-/new")
+        self.fill(channel)
+        self.press("Create", "Send test…", "Send")
         self.is_told("Test notification delivered")
         self.assertEqual(len(server.bodies), 1)
         self.open("/notices/channels/pager/delete")
         self.press("Delete")
         self.assertFalse(self.site.has("/noticeChannels/pager"))
 
+    def test_an_admin_declares_that_there_are_no_operators_until_some_are_named(self):
+        self.tolerate(400)
+        self.addCleanup(self.site.ctl, "notification", "setup", "--operators", "")
+        self.open("/notices/-/settings")
+        self.field("This cluster has no operators").check()
+        self.sees("notification setup --no-operators")
+        self.press("Save")
+        self.assertTrue(self.site.get("/noticeSettings")["noOperators"])
+        self.open("/notices/-/settings")
+        self.fill({"Operators": "boss@example.org"})
+        self.press("Save")
+        self.sees("cannot notify 'boss@example.org'")
+        with self.site.accepting_recipients():
+            self.open("/notices/-/settings")
+            self.fill({"Operators": "ops"})
+            self.press("Save")
+        self.assertNotIn("noOperators", self.site.get("/noticeSettings"))
+
     def test_discarding_what_cannot_be_delivered(self):
         notify = {"to": ["opps@example.org"], "successWithin": "1s"}
-        self.site.post("/jobs", name="idle", handler="idle", notify=notify)
+        with self.site.accepting_recipients():
+            self.site.post("/jobs", name="idle", handler="idle", notify=notify)
         self.open("/notices?undelivered=true")
         self.sees("No recent success", "Not delivered to opps@example.org")
         self.press("Retry…", "Retry")
@@ -51,7 +75,8 @@ class Notices(ConsoleTest):
         self.is_told("1 notification discarded")
 
     def test_an_incident_is_acknowledged_and_its_job_silenced(self):
-        self.site.job("leaky", "complain.sh", notify={"to": ["plumber@example.org"]})
+        with self.site.accepting_recipients():
+            self.site.job("leaky", "complain.sh", notify={"to": ["plumber@example.org"]})
         self.addCleanup(self.site.post, "/notices:discard", recipient="plumber@example.org")
         self.addCleanup(self.site.ctl, "job", "delete", "leaky", "--yes")
         self.site.enqueue("leaky", "FAILED", payload="dripping")
@@ -78,7 +103,8 @@ class SharedIncidents(ConsoleTest):
     def strand(self, job, total):
         """Runs a job that needs the absent host, and waits until the host's incident counts it."""
         notify = "--notify", "rack@example.org", "--notify-start-within", "1s"
-        self.site.ctl("job", "create", job, "--command", "true", "--on", "host=db7", *notify)
+        with self.site.accepting_recipients():
+            self.site.ctl("job", "create", job, "--command", "true", "--on", "host=db7", *notify)
         self.site.enqueue(job)
 
         def counts():

@@ -1,20 +1,36 @@
-"""Notices. Nothing is sent: no host is allowed, and the mail server is only validated."""
+"""Notices. Nothing is delivered, because nothing listens on the port of the webhook and the mail server."""
 
-from nodes import eventually
+import base64
+
+from nodes import eventually, free_port
 
 from .cases import CASES, STALE, Acts, Guards, Shown, Tested, method, pages, under, values
 
-URL = "http://127.0.0.1:9/hook"
+ADDRESS = f"127.0.0.1:{free_port()}"
+URL = f"http://{ADDRESS}/hook"
+TRANSPORTS = {
+    "allowed_hosts": [ADDRESS],
+    "smtp_url": f"smtp://{ADDRESS}",
+    "sender": "c@example.org",
+}
 KINDS = "FAILED RECOVERED RAN_TOO_LONG DID_NOT_START NO_SUCCESS APPROVAL_WANTED OUTPUT WORKER_LOST"
 LOGIN = {"smtp_user": "u", "smtp_password_secret": "s"}
 
 
+def secret(w):
+    """Returns the name of a secret that has the URL."""
+    value = base64.b64encode(URL.encode()).decode()
+    w.attempt("CreateSecret", secret={"name": w.name + "-url", "value": value})
+    return w.name + "-url"
+
+
 def channel(w):
+    w.api("UpdateNoticeSettings", settings=TRANSPORTS)
     return {"name": w.name, "url": URL}
 
 
 def created(w, suffix=""):
-    return w.api("CreateNoticeChannel", channel={"name": w.name + suffix, "url": URL})["name"]
+    return w.api("CreateNoticeChannel", channel=channel(w) | {"name": w.name + suffix})["name"]
 
 
 def stored(w, answer):
@@ -27,7 +43,9 @@ def stored(w, answer):
 def waiting(w):
     """A notice for each of two channels that do not exist."""
     job = {"name": w.job, "notify": {"to": [w.name, w.name + "b"]}}
+    w.api("UpdateNoticeSettings", settings=TRANSPORTS | {"mail_domain": "example.org"})
     w.api("UpdateJob", job=job, update_mask="notify")
+    w.api("UpdateNoticeSettings", settings={})
     assert w.failed
     eventually(
         "the leader's decision", lambda: w.api("ListNotices", recipient=w.name + "b").get("notices")
@@ -64,6 +82,7 @@ SETTINGS = {
     "heartbeat_interval": Shown("5s"),
     "operators": Guards(["not a recipient"]),
     "weekly_summary": Shown(True),
+    "no_operators": Shown(True),
 }
 CHANNEL = (
     {
@@ -71,10 +90,10 @@ CHANNEL = (
         "description": Shown("d"),
         "addresses": Acts(["a@example.org"], given={"url": ""}),
         "url": Acts(),
-        "url_secret": Acts("s", given={"url": ""}),
-        "signing_secret": Shown("s"),
+        "url_secret": Acts(secret, given={"url": ""}),
+        "signing_secret": Shown(secret),
         "headers": Shown({"A": "b"}),
-        "header_secrets": Shown({"A": "s"}),
+        "header_secrets": Shown(lambda w: {"A": secret(w)}),
         "body_template": Guards("no JSON"),
         "separate": Shown(True),
         "all_jobs": Shown(True),
@@ -90,7 +109,7 @@ NOTIFY = {
     "on=CLUSTER": Guards(),
     "on=SUMMARY": Guards(),
     "once": Shown(True),
-    "to": Acts(["no-channel"]),
+    "to": Guards(["no-channel"]),
     "longer_than": Tested(TROUBLES + "restartDoesNotRepeatAnOverrun"),
     "remind_every": Shown("3600s"),
     "start_within": Tested("InteropTests/notices/test_delivery.py:test_the_other_kinds"),

@@ -70,6 +70,7 @@ class CommandLine(unittest.TestCase):
 
     def test_recreated_secret_of_a_channel_is_open_to_jobs_only_on_request(self):
         self.ctl("secret set pager", stdin="https://pager.invalid/")
+        self.ctl("notification setup --allow pager.invalid")
         self.ctl("notification channel create pager --url-secret pager")
         for flag, is_closed in ("", True), ("--jobs", False):
             self.ctl("secret delete pager --yes")

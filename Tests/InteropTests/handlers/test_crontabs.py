@@ -39,6 +39,10 @@ JOB a%
 
 
 class CrontabTests(NodeCase):
+    def setUp(self):
+        super().setUp()
+        self.cluster.accept_recipients("--mail-domain", "example.org")
+
     def load(self, text, *flags, status=0, host="db1"):
         (self.folder / "tab").write_text(text)
         flags = flags if "--format" in flags else ("--format", "user", *flags)
@@ -100,6 +104,46 @@ class CrontabTests(NodeCase):
         added = ("CARILLON_", "TRACEPARENT=", "USER=", "LANG=", "PYTHONUNBUFFERED=")
         for name, record in records().items():
             self.assertEqual([one for one in record if not one.startswith(added)], expected[name])
+
+    def test_an_import_needs_a_host(self):
+        write(self.folder, {"tab": "@daily a\n", "a.timer": "[Timer]\nOnCalendar=daily\n"})
+        for command in "crontab tab --format user", "systemd a.timer":
+            for flags in [], ["--dry-run"], ["--out", "m"], ["--prefer", "db1"], ["--on", ""]:
+                done = self.ctl("import", *command.split(), *flags, status=64, cwd=self.folder)
+                self.assertIn("--on", done.stderr)
+        self.assertEqual(self.jobs(), {})
+
+    def test_a_skipped_line_fails_the_import_unless_a_part_is_wanted(self):
+        text = "@daily a\n@dayly b\n"
+        for flags in [], ["--strict"], ["--dry-run"], ["--out", "m"], ["--watch"]:
+            self.load(text, *flags, status=65)
+        for flag in "--strict", "--prune":
+            self.load(text, "--partial", flag, status=64)
+        self.load("@dayly b\n", "--partial", status=65)
+        self.assertEqual((self.jobs(), (self.folder / "m").exists()), ({}, False))
+        self.assertIn("line 2: not imported", str(self.load(text, "--partial")["warnings"]))
+        self.assertEqual(list(self.jobs()), ["a"])
+
+    def test_only_reachable_recipients_are_imported(self):
+        def recipients():
+            return {name: job.get("notify", {}).get("to") for name, job in self.jobs().items()}
+
+        self.load("@daily old\n", "--user", "ada")
+        self.ctl("notification", "setup", "--smtp", "")
+        text = "@daily old\n@daily new\n"
+        # The first line would be an update, and the last one a write that the cluster rejects.
+        named = "@weekly old\n@daily new\nMAILTO=a@example.org\n@daily last\n"
+        before = self.jobs()
+        for flags in [], ["--dry-run"], ["--notify", "b@example.org"]:
+            self.load(named, "--user", "ada", *flags, status=65)
+        self.assertEqual(self.jobs(), before)
+        self.load(text, "--user", "ada")
+        self.assertEqual(recipients(), {"old": ["ada"], "new": None})
+        self.cluster.accept_recipients()
+        self.load(text, "--user", "ada")
+        self.assertEqual(recipients(), {"old": ["ada"], "new": ["ada"]})
+        self.load(named, "--user", "ada", "--no-notify")
+        self.assertEqual(recipients(), {"old": None, "new": None, "last": None})
 
     def test_later_imports_keep_what_operators_did(self):
         first = self.load("MAILTO=a@example.org\n0 1 * * * a\n0 2 * * * b\n@reboot c\n")
@@ -176,7 +220,7 @@ class CrontabTests(NodeCase):
         slots = self.api.ok("GET", "/workers")["workers"][0]["capacity"]
         answer = self.load("0 2 1 1 * echo tried\n", "--zone", "Asia/Tokyo")
         self.assertIn(f"db1 has {slots} slot", str(answer["warnings"]))
-        for flag in ("--mail-domain", "--operators", "--heartbeat-url"):
+        for flag in ("--operators", "--heartbeat-url"):
             self.assertIn(flag, str(answer["warnings"]))
         window = self.api.ok("GET", "/schedules/db1-echo/default")["catchUpWindow"]
         self.assertEqual(window, f"{366 * 86400}s")
@@ -203,9 +247,8 @@ class CrontabTests(NodeCase):
             said = self.ctl(*command.split(), "db1-ehco", status=66).stderr
             self.assertIn("did you mean 'db1-echo'?", said)
         self.assertRegex(self.ctl("job", "list").stdout, r"0 2 1 1 \* +Asia/Tokyo")
-        said = self.ctl("job", "update", "db1-echo", "--env", "A=1", "--timeout", "1m").stderr
+        said = self.ctl("job", "update", "db1-echo", "--env", "A=1").stderr
         self.assertIn("removed PATH, SHELL", said)
-        self.assertIn("--attempt-timeout 1m", said)
 
     def test_each_script_of_cron_daily_becomes_a_job(self):
         files = {
@@ -235,7 +278,7 @@ class CrontabTests(NodeCase):
 
     def test_a_set_can_be_left_to_cron_for_good_and_names_its_recipients(self):
         write(self.folder, {"tab": "@daily a\n"})
-        command = "import crontab tab --format user --user ada --set tab".split()
+        command = "import crontab tab --format user --user ada --on db1 --set tab".split()
         printed = self.ctl(*command, cwd=self.folder).stdout
         self.assertRegex(printed, r"NOTIFIES.*\n.* ada +ada +a\n")
         self.assertIn("such as ada, also goes to the operators", printed)

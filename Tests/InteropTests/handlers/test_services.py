@@ -59,6 +59,7 @@ class ServiceCase(Case):
         with socket.socket() as closed:
             closed.bind(("127.0.0.1", 0))
             flags += ("--endpoint", f"127.0.0.1:{closed.getsockname()[1]}", "--timeout", "100ms")
+            flags += ("--on", "db1", "--partial")
             done = ctl("import", "systemd", folder, "--dry-run", "-o", "json", *flags, status=None)
         answer = json.loads(done.stdout)
         warnings = "\n".join(answer.get("warnings", []))

@@ -38,9 +38,11 @@ class Definitions(NodeCase):
             self.assertIn("1 unchanged", self.ctl("job", "apply", "-f", "-", stdin=text).stdout)
 
         self.ctl("job", "update", "f", "--wave", "2", "--wave-percent", "5", status=64)
-        changes = ["--set-step", "up:drain -- a\r\nb", "--unset-step", "back", "--wave", "0"]
+        windows = self.ctl("job", "update", "f", "--set-step", "up:drain -- a\r\nb", status=65)
+        self.assertIn("Windows (CRLF) line ends", windows.stderr)
+        changes = ["--set-step", "up:drain -- a\nb", "--unset-step", "back", "--wave", "0"]
         warned = self.ctl("job", "update", "f", *changes, "--stop-after", "1").stderr
-        self.assertRegex(warned, "(?s)stop_after has no effect.*step 'up' has Windows")
+        self.assertRegex(warned, "stop_after has no effect")
         self.assertEqual([one["name"] for one in self.job("f")["steps"]], ["drain", "up", "each"])
 
         self.ctl("job", "create", "jobs", "--step", "part")

@@ -37,7 +37,7 @@ class TimerTests(NodeCase):
             for n, one in enumerate(calendars)
         }
         write(self.folder, files | {"a.service": "[Service]\nExecStart=true"})
-        flags = ["--zone", "UTC", "--dry-run", "-o", "json"]
+        flags = ["--on", "db1", "--zone", "UTC", "--dry-run", "-o", "json"]
         answer = json.loads(self.ctl("import", "systemd", self.folder, *flags).stdout)
         self.assertEqual(len(answer["jobs"]), len(calendars), answer["warnings"])
         analyze = ["systemd-analyze", "calendar", "--iterations=20", "--base-time=2031-02-27 23:50"]
@@ -63,9 +63,9 @@ class TimerTests(NodeCase):
         def load(timer, *flags):
             service = "[Service]\nExecStart=true\nMemoryMax=1G\nLimitCPU=5\nRuntimeMaxSec=1h"
             write(self.folder, {"a.timer": "[Timer]\n" + timer, "a.service": service})
-            return json.loads(
-                self.ctl("import", "systemd", self.folder / "a.timer", "-o", "json", *flags).stdout
-            )["changes"]
+            flags += ("--on", "db1", "--no-notify", "-o", "json")
+            done = self.ctl("import", "systemd", self.folder / "a.timer", *flags)
+            return json.loads(done.stdout)["changes"]
 
         def schedules():
             found = self.api.ok("GET", "/schedules")["schedules"]
@@ -78,7 +78,7 @@ class TimerTests(NodeCase):
         for other in ("OnCalendar=daily\nPersistent=true", "OnBootSec=1\nOnUnitActiveSec=1h"):
             self.assertEqual(load(other) + load(other), ["UPDATED", "UNCHANGED"])
             self.assertEqual(schedules(), {"default": ("LATEST", None)})
-        self.ctl("job", "delete", "a", "--yes")
+        self.ctl("job", "delete", "db1-a", "--yes")
         load(timer, "--out", self.folder / "timers")
         self.ctl("module", "apply", self.folder / "timers")
         self.assertEqual(schedules(), both)
@@ -86,7 +86,9 @@ class TimerTests(NodeCase):
     def test_a_worker_runs_the_cleanup_and_the_retries_of_a_service(self):
         self.folder.chmod(0o755)
         is_root = os.geteuid() == 0
-        self.worker("w", *(["--worker-users", "root,daemon"] if is_root else []))
+        self.worker(
+            "w", "--label", "host=db1", *(["--worker-users", "root,daemon"] if is_root else [])
+        )
         report = "ExecStopPost=echo ${SERVICE_RESULT} ${EXIT_CODE} ${EXIT_STATUS}"
         retried = "Restart=on-failure\nStartLimitBurst=2\nStartLimitInterval=infinity"
         services = {
@@ -107,6 +109,7 @@ class TimerTests(NodeCase):
                 service = f"[Service]\nType=oneshot\nUser={user}\n{text}"
                 timer = "[Timer]\nOnCalendar=*-02-29"
                 write(units, {f"{name}.timer": timer, f"{name}.service": service})
+            flags += ("--on", "db1")
             done = self.ctl("import", "systemd", units, "--set", "all", "-o", "json", *flags)
             return json.loads(done.stdout).get("changes")
 
@@ -115,10 +118,10 @@ class TimerTests(NodeCase):
 
         self.assertEqual(set(load() + load()), {"CREATED", "UNCHANGED"})
         self.ctl("import", "enable", "all")
-        runs = {name: self.execute(name) for name in ["cancelled"]}
+        runs = {name: self.execute(f"db1-{name}") for name in ["cancelled"]}
         self.node.wait_until("the command runs", lambda: "ready" in log("cancelled"))
         self.ctl("execution", "cancel", runs["cancelled"])
-        runs |= {name: self.execute(name) for name in services if name not in runs}
+        runs |= {name: self.execute(f"db1-{name}") for name in services if name not in runs}
         for name, state, attempts, printed in [
             ("late", "TIMEOUT", 1, "timeout killed TERM"),
             ("cancelled", "CANCELLED", 1, "signal killed TERM"),
@@ -132,18 +135,18 @@ class TimerTests(NodeCase):
             end = self.ended(runs[name])
             self.assertEqual((end["state"], end["attempt"]), (state, attempts), end)
             self.assertIn(printed, log(name))
-            succeeded = "lastSuccess" in self.api.ok("GET", f"/jobs/{name}")
+            succeeded = "lastSuccess" in self.api.ok("GET", f"/jobs/db1-{name}")
             self.assertEqual(succeeded, name in ("accepted", "numeric"), name)
 
         services["retried"] += "\nRestartSec=10min\nTimeoutStopSec=20"
         self.assertEqual(load().count("UPDATED"), 1)
-        imported = self.api.ok("GET", "/jobs/retried")
+        imported = self.api.ok("GET", "/jobs/db1-retried")
         self.assertEqual(imported["retry"]["delay"], "600s")
         self.assertEqual(imported["timeouts"]["killGrace"], "25s")
         for name in services:
-            self.ctl("job", "delete", name, "--yes")
-        load("--out", self.folder / "timers")
+            self.ctl("job", "delete", f"db1-{name}", "--yes")
+        load("--no-notify", "--out", self.folder / "timers")
         self.ctl("module", "apply", self.folder / "timers")
-        applied = self.api.ok("GET", "/jobs/retried")
+        applied = self.api.ok("GET", "/jobs/db1-retried")
         self.assertEqual(applied["timeouts"]["killGrace"], "25s")
         self.assertEqual([applied["retry"][key] for key in ("retries", "delay")], [1, "600s"])

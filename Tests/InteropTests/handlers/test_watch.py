@@ -216,6 +216,10 @@ class WrapperTests(WatchCase):
 
 
 class CronTests(WatchCase):
+    def setUp(self):
+        super().setUp()
+        self.cluster.accept_recipients("--mail-domain", "example.org")
+
     def load(self, text, *flags, format="user"):
         (self.folder / "tab").write_text(text)
         arguments = ["--format", format, "--on", "db1", "--zone", "UTC", *flags]

@@ -34,6 +34,7 @@ class Declared(Case):
     def test_apply_job_resets_only_what_code_had_set(self):
         many = {f"a,b.é{number}": "x" for number in range(30)}
         self.client.ensure_job("kept", retries=0, timeout=9, schedule="@yearly", labels=many)
+        self.cluster.accept_recipients()
         self.ctl("job update kept --concurrency 2 --notify ops@example.org --lost-limit 7")
         self.ctl("job update kept --attempt-timeout 1h")
         job = self.client.apply_job("kept", timeout=9)

@@ -108,6 +108,10 @@ def definition(message):
 
 
 class Spellings(BothCase):
+    def setUp(self):
+        super().setUp()
+        self.cluster.accept_recipients()
+
     def stored(self, kind, spelling):
         name = next(NAMES)
         if isinstance(spelling, dict):

@@ -245,7 +245,8 @@ class Consumers(Story):
         self.ctl("consumer", "create", "graphs", "--events", "cpu.*")
         self.ctl("consumer", "pause", "graphs")
         notify = ["--notify", "opps@example.org", "--notify-success-within", "1s"]
-        self.ctl("job", "create", "unheard", "--command", "true", *notify)
+        with self.cluster.accepting_recipients():
+            self.ctl("job", "create", "unheard", "--command", "true", *notify)
 
     def story(self):
         self.fires("CarillonConsumerNearsCut", consumer="graphs")

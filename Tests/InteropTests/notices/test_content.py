@@ -72,11 +72,14 @@ class Content(NoticeCase):
 
     def test_root_gets_a_domain_and_no_secret(self):
         self.ctl("secret set dump/key", given="opensesame")
-        self.ctl(
+        create = (
             "job create dump --command 'PGPASSWORD=hunter2 false opensesame pin-1234' "
-            r"--secret dump/key --mask 'pin-\d+' --no-mask-defaults --notify root",
-            "--mail-domain",
+            r"--secret dump/key --mask 'pin-\d+' --no-mask-defaults --notify root"
         )
+        self.refused(create, "--mail-domain")
+        self.ctl("notification setup --mail-domain example.org")
+        self.ctl(create)
+        self.ctl("notification setup --mail-domain ''")
         self.execute("dump")
         eventually("it waits", lambda: self.notices("job=dump"))
         self.assertIn("--mail-domain", self.notices("job=dump")[0]["lastError"])

@@ -45,9 +45,9 @@ class Operators(unittest.TestCase):
         cluster.start()
         findings = eventually("the full disk", with_full_disk, 60)
         self.assertIn("orphan", findings["/operators"]["finding"])
-        for check in "operators", "heartbeat":
-            self.assertEqual(findings[f"/{check}"]["verdict"], "WARNING")
-            self.assertIn(f"notification setup --{check}", findings[f"/{check}"]["remedy"])
+        for check, verdict in ("operators", "BAD"), ("heartbeat", "WARNING"):
+            self.assertEqual(findings[f"/{check}"]["verdict"], verdict)
+            self.assertRegex(findings[f"/{check}"]["remedy"], f"notification setup .*--{check}")
 
         eventually("n1 leads", lambda: cluster.leader() == "n1", 60)
         setup(

@@ -21,7 +21,7 @@ TEST = "notification test ops@example.org"
 class Mail(NoticeCase):
     def log_in(self, url, password=PASSWORD):
         flags = f"--smtp {url} --smtp-user carillon --smtp-password-file -"
-        self.ctl(f"notification setup {flags}", given=password + "\n")
+        self.ctl(f"notification setup {flags}", given=f"\ufeff{password}\r\n\r\n")
 
     def test_tls_with_a_private_authority(self):
         authority, tls = certificate(self.site.directory)
@@ -97,10 +97,10 @@ class Webhooks(NoticeCase):
     def test_https_and_proxies(self):
         authority, tls = certificate(self.site.directory)
         server, proxy = self.serve(HookServer(tls=tls)), self.serve(HookServer())
-        self.ctl(
-            f"notification channel create far --url https://{REMOTE}:{server.port}/", "--allow"
-        )
+        create = f"notification channel create far --url https://{REMOTE}:{server.port}/"
+        self.refused(create, "notification setup --allow")
         self.ctl("notification setup --allow '*.localhost'")
+        self.ctl(create)
         self.refused("notification test far", "unknown CA")
         self.ctl(f"notification setup --trust {authority}")
         self.ctl("notification test far")

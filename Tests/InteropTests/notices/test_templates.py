@@ -61,7 +61,7 @@ class Templates(NoticeCase):
             own = [one["event_action"] for one in events if one["dedup_key"] == key]
             self.assertEqual(own, actions)
 
-    def test_mistakes_are_refused_or_named(self):
+    def test_mistakes_are_refused(self):
         create = "notification channel create wrong --url http://127.0.0.1:9/ --dry-run"
         for flags, says in [
             ("--body '{\"a\": {{log}}}'", "not valid JSON"),
@@ -72,7 +72,7 @@ class Templates(NoticeCase):
             ("--format slack --body '{}'", "format"),
         ]:
             self.refused(f"{create} {flags}", says)
-        self.ctl(f"{create} --body '\"{{{{secret:absent}}}}\"'", "absent")
+        self.refused(f"{create} --body '\"{{{{secret:absent}}}}\"'", "absent")
 
 
 class WatchedFromOutside(NoticeCase):

@@ -66,7 +66,8 @@ class Alerts(Surfaces, unittest.TestCase):
             ("placed", "true", "--on", "host=db1"),
             ("team-late", "true", "--notify-success-within", "1s"),
         ]:
-            cls.ctl("job", "create", name, "--command", command, *flags)
+            with cls.cluster.accepting_recipients():
+                cls.ctl("job", "create", name, "--command", command, *flags)
         for name in "broken", "hangs", "placed":
             cls.ctl("execution", "run", name)
         for name, limit in ("cmdb", "1ms"), ("nightly", "26h"), ("paused", "1ms"):

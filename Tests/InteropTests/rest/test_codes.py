@@ -73,8 +73,24 @@ class Codes(unittest.TestCase):
         self.api.ok("POST", "/jobs", {"name": "planned", "module": "plan", "handler": "a.sh"})
         self.assertEqual(codes(self.deploy("plan", "b.sh")), [("HANDLER_NOT_IN_BUNDLE", "a.sh")])
 
+    def test_a_bundle_whose_shell_handler_has_windows_line_ends_is_rejected(self):
+        archive = tar({"a.sh": b"true\n", "dos.sh": b"true\r\n"})
+        digest = hashlib.sha256(archive).hexdigest()
+        self.api.ok("PUT", f"/bundles/{digest}", archive, {"Content-Type": "application/x-tar"})
+        for handler, status in ("a.sh", 200), ("dos.sh", 400):
+            jobs = {"handlers": [{"name": "dos", "handler": handler}]}
+            request = {
+                "manifest": {"capabilities": {"jobs": jobs}},
+                "name": "dos",
+                "bundle": digest,
+            }
+            answer = self.api.ask("POST", "/modules:apply", request)
+            self.assertEqual(answer.status, status, answer.body)
+        self.assertIn("dos.sh has Windows line ends", str(answer.body))
+
     def test_a_job_with_warnings_can_be_sent_back_unchanged(self):
-        self.ctl("job", "create", "mailed", "--command", "true", "--notify", "root")
+        with self.cluster.accepting_recipients():
+            self.ctl("job", "create", "mailed", "--command", "true", "--notify", "root")
         job = self.api.ok("GET", "/jobs/mailed")
         self.assertEqual(codes(job), [("NO_MAIL_DOMAIN", "root")])
         self.assertEqual([one["message"] for one in job["warningDetails"]], job["warnings"])

@@ -37,7 +37,7 @@ class JobUnits(unittest.TestCase):
         versions, expected = [], []
 
         def ctl(*arguments, **options):
-            return cluster.ctl("job", *arguments, "--timeout", "90s", **options)
+            return cluster.ctl("--timeout", "90s", "job", *arguments, **options)
 
         def apply(jobs, status):
             flags = "--owner", "git", "--prune", "--yes"

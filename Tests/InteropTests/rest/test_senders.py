@@ -194,7 +194,7 @@ class Senders(unittest.TestCase):
         self.assertEqual(counted(), 0)
         send(SECRET)
         self.assertEqual(counted(), 3)
-        self.ctl("notification setup --operators ops@example.org")
+        self.cluster.accept_recipients("--operators", "ops@example.org")
         eventually("the incident", lambda: "hooks/m/lossy" in self.ctl("incident list"))
 
     def test_a_dead_letter_is_an_alert_until_it_is_discarded(self):

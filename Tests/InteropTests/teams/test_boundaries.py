@@ -69,6 +69,7 @@ class Hosts(Case):
         hal("job list", status=DENIED)
 
     def findings(self):
+        self.admin("notification setup --no-operators")
         found = self.admin.records("doctor")
         return "\n".join(one["finding"] for one in found if one["check"] == "teams")
 

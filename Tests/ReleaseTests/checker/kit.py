@@ -141,10 +141,7 @@ def finish_writing(expectations: dict[str, Any], *more_contents: str) -> NoRetur
 
 def ctl(words: str, text: str = "", status: int = 0, by: str = "admin", secret: str = "") -> str:
     """Runs clusterctl with `secret` or the token of `by`. If both are empty, it uses its login."""
-    arguments = shlex.split(words)
-    arguments.insert(
-        arguments.index("--") if "--" in arguments else len(arguments), "--timeout=120s"
-    )
+    arguments = ["--timeout=120s", *shlex.split(words)]
     variables = {"CARILLON_ENDPOINTS": endpoint}
     if secret or (by and api.metadata):
         variables["CARILLON_TOKEN"] = secret or token(by)

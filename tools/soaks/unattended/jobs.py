@@ -47,8 +47,8 @@ def create(
 ) -> None:
     """Each job has its own recipient, so an email's address identifies the job."""
     start, end = (time.strftime("%FT%TZ", time.gmtime(t)) for t in (times[0], times[-1] + 1))
-    site.admin(f"""clusterctl job create {job} {flags} --notify {job}@example.org \
-          --notify-start-within 45s --timeout 1m
+    site.admin(f"""clusterctl --timeout 1m job create {job} {flags} --notify {job}@example.org \
+          --notify-start-within 45s
         clusterctl schedule create {job} --job {job} --every {times.step}s --start {start} \
           --end {end} {POLICIES[policy]} --timeout 1m""")
     append(site.folder, Plan(job, list(times), parts.split(), machines, policy))

@@ -45,6 +45,7 @@ def make(node: Node, is_thin: bool) -> tuple[dict[str, Any], list[Worker]]:
     node.stop()
     node.start()
     node.post("/secrets", name="db-password", value=base64.b64encode(b"an example").decode())
+    node.cluster.accept_recipients()
     node.post("/noticeChannels", name="on-call", addresses=["on-call@example.org"])
     node.post("/consumers", name="bookkeeping", filter={"names": ["billing.**"]}, startOffset=1)
     node.post("/issuers", name="company", url="https://id.invalid", clientId="carillon")

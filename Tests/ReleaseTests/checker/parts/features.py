@@ -5,6 +5,7 @@ import os
 import time
 from typing import Any
 
+import outside
 import web
 from api import Worker, plain, span
 from kit import (
@@ -76,11 +77,14 @@ def fill() -> None:
     )
     ctl("job create patch --command true --directory / --on role=edge --target all --wave 1")
     ctl("calendar create holidays --day '12-24..01-02 Winter break'")
+    # Recipients need a mail server at first. Without it, their notifications stay in the outbox.
+    ctl(f"notification setup --smtp smtp://{outside.ADDRESS} --from carillon@example.org")
     ctl(
         "job create nightly --command true --on host=away --schedule '0 2 29 2 *' --notify ops@example.org"
     )
     ctl("schedule update nightly/default --calendar holidays")
     ctl("notification channel create ops --mail ana@example.org")
+    ctl("notification setup --smtp '' --from ''")
     ctl(
         'event type create vm.created --schema \'{"required":["vm"]}\' --owner platform --keep 3650d'
     )
