@@ -75,7 +75,7 @@ def leased(w, _):
 def launched(w, _):
     """The lease of a worker that can do everything."""
     features = ["commands", "launch", "secrets", "masking", "sandbox"]
-    features += ["keep-background", "success-exit-codes", "launcher:ssh", "reuse"]
+    features += ["keep-background", "success-exit-codes", "launcher:ssh", "reuse", "scratch"]
     hello = w.hello() | {"capabilities": {"features": features, "users": ["carillon", "*"]}}
     w.session = w.api("OpenSession", hello=hello)["welcome"]["session"]
     return leased(w, None)
@@ -164,8 +164,8 @@ JOB = {
     "resources.processes": Tested(LIMITS + "limitsProcesses"),
     "resources.open_files": Tested(LIMITS + "limitsFileSizeAndOpenFiles"),
     "resources.file_bytes": Tested(LIMITS + "limitsFileSizeAndOpenFiles"),
-    "resources.scratch_bytes": Acts(1 << 20, then=leased),
-    "resources.cpu_permille": Acts(500, then=leased),
+    "resources.scratch_bytes": Acts(1 << 20, then=launched),
+    "resources.cpu_permille": Acts(500, then=launched),
     "resources.network": Acts(True, given=SANDBOX, then=launched),
     "resources.strict": Tested(
         "WorkerTests/AttemptTests.swift:refusesStrictLimitsThatTheHostCannotEnforce"

@@ -213,6 +213,7 @@ worker = Worker(
     labels={"rack": "b4"},
     host="somewhere",
     process=4711,
+    capabilities={"features": ["scratch"]},
 )
 
 
