@@ -31,8 +31,9 @@ final class SelfCheck {
     // Checks that are only logged can wait until a new leader has settled.
     let hasSettled = node.turn.now >= termStart + .minutes(1)
     let version: UInt64? = node.readMachine {
-      hasSettled || $0.recordsFindings ? $0.noticeSettings.version : nil
+      $0.heldSince == nil && (hasSettled || $0.recordsFindings) ? $0.noticeSettings.version : nil
     }
+    if version == nil { monitor = ClusterMonitor() }
     guard !isBusy, let version, version != settingsVersion || monitor.isDue(at: node.wallClock)
     else {
       return

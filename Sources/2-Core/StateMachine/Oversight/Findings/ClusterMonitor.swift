@@ -42,11 +42,7 @@ public struct ClusterMonitor: Sendable {
   ) -> Command? {
     if now < lastRound { self = ClusterMonitor() }
     lastRound = now
-    guard machine.heldSince == nil else {
-      self = ClusterMonitor()
-      lastRound = now
-      return nil
-    }
+    guard machine.heldSince == nil else { return nil }
     let stored = findings(of: machine)
     var command = RecordFindingsCommand()
     func isMeasurable(_ finding: ClusterFinding) -> Bool {

@@ -172,6 +172,7 @@ struct NotificationSetup: ClusterCommand {
       wanted.smtpPasswordSecret = NoticeSettings.passwordSecret
     }
     var mask = mask
+    if wanted.operators == [""] { wanted.operators = [] }
     if noOperators {
       guard !mask.contains("operators") else {
         throw Problem("--operators and --no-operators cannot be used together", status: .usage)
