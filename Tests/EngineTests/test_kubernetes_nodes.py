@@ -83,7 +83,7 @@ class ChartTests(KubernetesCase):
                 {"name": "second", "needs": ["first"], "command": "test -e handed-on"},
             ],
         }
-        (self.cluster.directory / "flow.yaml").write_text(yaml.safe_dump(flow))
+        (self.cluster.directory / "flow.yaml").write_text(yaml.safe_dump(flow, width=10_000))
         control("job", "apply", "-f", self.cluster.directory / "flow.yaml")
         running = [
             self.start_job("long", "--command", gate.command("long")),

@@ -247,8 +247,8 @@ class CrontabTests(NodeCase):
             said = self.ctl(*command.split(), "db1-ehco", status=66).stderr
             self.assertIn("did you mean 'db1-echo'?", said)
         self.assertRegex(self.ctl("job", "list").stdout, r"0 2 1 1 \* +Asia/Tokyo")
-        said = self.ctl("job", "update", "db1-echo", "--env", "A=1").stderr
-        self.assertIn("removed PATH, SHELL", said)
+        said = self.ctl("job", "update", "db1-echo", "--env", "A=1", status=64).stderr
+        self.assertIn("would remove PATH, SHELL", said)
 
     def test_each_script_of_cron_daily_becomes_a_job(self):
         files = {
