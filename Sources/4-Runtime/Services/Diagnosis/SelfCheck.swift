@@ -11,6 +11,7 @@ internal import Units
 final class SelfCheck {
   let diagnosis: Diagnosis
   private var monitor = ClusterMonitor()
+  /// It outlasts the term, so that frequent elections neither repeat lines nor lift the rate limit.
   private var alertLog = AlertLog()
   private var term = Term(0)
   private var termStart = Monotonic.zero
@@ -24,8 +25,7 @@ final class SelfCheck {
 
   func startIfDue() {
     if term != node.term {
-      (monitor, alertLog) = (ClusterMonitor(), AlertLog())
-      (term, termStart) = (node.term, node.turn.now)
+      (monitor, term, termStart) = (ClusterMonitor(), node.term, node.turn.now)
     }
     logAlerts()
     // Checks that are only logged can wait until a new leader has settled.

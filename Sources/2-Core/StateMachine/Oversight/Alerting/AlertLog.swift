@@ -3,8 +3,8 @@ public import Units
 
 /// Decides which alerts the leader writes to its log, whether or not anybody is notified of them.
 ///
-/// It only reads the state, so a new leader, which starts with a new `AlertLog`, writes the open alerts
-/// to its own log once more.
+/// It only reads the state, and each node has its own. A new leader therefore writes the open alerts that
+/// its own log does not have yet.
 public struct AlertLog: Sendable {
   public struct Line: Hashable, Sendable {
     /// The ID of the incident, such as `job/backup` or `disk/n1`.
