@@ -42,7 +42,7 @@ class TimerTests(NodeCase):
         self.assertEqual(len(answer["jobs"]), len(calendars), answer["warnings"])
         analyze = ["systemd-analyze", "calendar", "--iterations=20", "--base-time=2031-02-27 23:50"]
         for job in answer["jobs"]:
-            calendar = calendars[int(job["name"])]
+            calendar = calendars[int(job["name"].removeprefix("db1-"))]
             with self.subTest(calendar, cron=job["schedule"]):
                 printed = subprocess.check_output(
                     [*analyze, calendar], env=os.environ | {"TZ": "UTC"}, text=True

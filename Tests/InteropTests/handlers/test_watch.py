@@ -304,7 +304,7 @@ class CronTests(WatchCase):
         original = (
             "# a note\n0 2 * * *\troot  /bin/echo one\n\n5 2 * * * root echo 'two' | cat%in\nbad\n"
         )
-        done = self.load(original, "--watch", format="system")
+        done = self.load(original, "--watch", "--partial", format="system")
         jobs = self.jobs()
         one, two = sorted(jobs, key=lambda name: jobs[name]["command"])
         self.assertEqual(
@@ -312,8 +312,10 @@ class CronTests(WatchCase):
             f"# a note\n0 2 * * *\troot  {CTL} watch {one} -- /bin/echo one\n\n"
             f"5 2 * * * root {CTL} watch {two} -- /bin/sh -c 'echo '\\''two'\\'' | cat'%in\nbad\n",
         )
-        self.assertEqual(self.load(done.stdout, "--watch", format="system").stdout, done.stdout)
-        self.assertIn("2 unchanged", self.load(done.stdout, format="system").stdout)
+        self.assertEqual(
+            self.load(done.stdout, "--watch", "--partial", format="system").stdout, done.stdout
+        )
+        self.assertIn("2 unchanged", self.load(done.stdout, "--partial", format="system").stdout)
         self.assertEqual(self.jobs(), jobs)
         self.assertTrue(all(job["watched"] and job["enabled"] for job in jobs.values()))
 

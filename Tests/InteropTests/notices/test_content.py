@@ -54,13 +54,16 @@ class Content(NoticeCase):
 
     def test_an_absent_host_is_one_mail_whose_command_acknowledges_it(self):
         to = "rack@example.org"
+        jobs = [f"far-{number}" for number in range(4)]
+        for job in jobs:
+            self.ctl(
+                f"job create {job} --command true --notify {to} --notify-start-within 1s --on db7"
+            )
+            self.addCleanup(self.ctl, f"job delete {job} --yes --live cancel")
         # Without a mail server, all of them wait together.
         self.ctl("notification setup --smtp ''")
-        for number in range(4):
-            self.run_job(
-                f"far-{number}", "true", f"--notify {to} --notify-start-within 1s --on db7"
-            )
-            self.addCleanup(self.ctl, f"job delete far-{number} --yes --live cancel")
+        for job in jobs:
+            self.execute(job)
         eventually("four wait", lambda: len(self.notices(f"recipient={to}")) == 4, 60)
         self.ctl(f"notification setup --smtp smtp://127.0.0.1:{self.mail.port}")
         self.delivered(f"recipient={to}", 4)
@@ -145,14 +148,21 @@ class Content(NoticeCase):
 
     def test_each_output_is_mailed_whole_or_says_what_is_left_out(self):
         flags = "--notify out@example.org --notify-on output"
+        for job in [
+            "chatty --command 'seq 5000'",
+            "flood --command 'seq 100000'",
+            "broken --command 'seq 300; exit 2'",
+            "shaky --command 'seq 300; exit 2' --notify-after-failures 2",
+        ]:
+            self.ctl(f"job create {job} {flags}")
         # Without a mail server, all of them wait together.
         self.ctl("notification setup --smtp ''")
-        runs = [self.run_job("chatty", "seq 5000", flags), self.execute("chatty")]
-        self.run_job("flood", "seq 100000", flags)
-        self.run_job("broken", "seq 300; exit 2", flags)
+        runs = [self.execute("chatty"), self.execute("chatty")]
+        self.execute("flood")
+        self.execute("broken")
         # A repeated failure belongs to the incident, but one below the threshold has none.
         self.api.ok("GET", f"/executions/{self.execute('broken')}:await")
-        self.run_job("shaky", "seq 300; exit 2", f"{flags} --notify-after-failures 2")
+        self.execute("shaky")
         eventually("five wait", lambda: len(self.notices("recipient=out@example.org")) == 5, 60)
         self.ctl(f"notification setup --smtp smtp://127.0.0.1:{self.mail.port}")
         self.delivered("recipient=out@example.org", 5)
