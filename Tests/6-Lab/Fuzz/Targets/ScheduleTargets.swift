@@ -24,7 +24,7 @@ extension FuzzTarget {
       let start = Instant(seconds: starts[hash % starts.count] + Int64(hash % 9_973))
       do throws(CronError) {
         let rule = try Recurrence(parsing: input.text, spread: UInt64(hash), anchor: .epoch)
-        _ = (rule.warning, rule.preview(after: start, count: 2, in: zone).map(\.note))
+        _ = rule.preview(after: start, count: 2, in: zone).map(\.note)
         if let first = rule.next(after: start, in: zone),
           let second = rule.next(after: first, in: zone)
         {
