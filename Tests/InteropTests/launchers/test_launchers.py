@@ -305,11 +305,11 @@ class Outcomes(Case):
             run = Run(row.command, *flags)
         found = run.end("COMPLETED" if row.failure is None else "FAILED")
         if place == "step":
-            listed = cluster.ctl("execution", "list", "--parent", run.id, "-o", "name")
+            listed = cluster.ctl("execution", "list", "--filter", f"parent = {run.id}", "-o", "name")
             run.id = listed.strip()
             found = run.get()
         log = run.log()
-        self.assertEqual(" ".join(re.findall(r"^\[(.*)\]$", log, re.M)), row.prints, log)
+        self.assertEqual(" ".join(re.findall(r"  \[(.*)\]$", log, re.M)), row.prints, log)
         self.assertNotIn(SECRET, f"{found} {log}")
         self.assertFalse(run.sleepers())
         if isinstance(row.failure, int):
@@ -332,8 +332,9 @@ class Outcomes(Case):
             for first in "true", "true | true":
                 run = Run(f"{first}; {command}", "--shell", shell)
                 attempt = run.end("FAILED")["attempts"][0]
-                log = cluster.ctl("logs", run.id).replace("Terminated\n", "")
-                seen.append((log, attempt.get("exitCode")))
+                output = re.findall(r"^ +[\d:.]+  (.*)", run.log(), re.M)
+                self.assertEqual(len(output), 2, run.log())
+                seen.append((output, attempt.get("exitCode")))
             self.assertEqual(seen[0], seen[1], shell)
 
     def test_a_pipeline_does_not_start_without_a_shell_that_has_pipefail(self):
