@@ -105,10 +105,8 @@ public enum Control {
     guard flags.contains("--timeout"), !flags.contains("--attempt-timeout") else { return }
     throw Problem(
       "--timeout does not limit the job: use --attempt-timeout",
-      hint: """
-        to set how long clusterctl waits for the cluster, put --timeout first: 'clusterctl --timeout 30s \
-        \(path.words.joined(separator: " ")) …'
-        """, status: .usage)
+      hint: "to limit the wait for the cluster, put the option before the command's name",
+      status: .usage)
   }
 
   static func warnIfUnoptimized() {

@@ -178,9 +178,9 @@ struct NotificationSetup: ClusterCommand {
         throw Problem("--operators and --no-operators cannot be used together", status: .usage)
       }
       wanted.operators = []
-      mask.append("operators")
+      if !stored.operators.isEmpty { mask.append("operators") }
     }
-    if mask.contains("operators"), noOperators != stored.noOperators {
+    if noOperators || stored.noOperators && mask.contains("operators") {
       wanted.noOperators = noOperators
       mask.append("no_operators")
     }
