@@ -119,7 +119,7 @@ import Units
     let update = UpdateJobRequest(
       job: Job(name: "a", description: "new"), updateMask: ["description"])
     #expect(node.send(.updateJob, update).isSuccess)
-    let session = node.session()
+    let session = node.worker(on: "h") { $0.capabilities?.features = ["scratch"] }
     _ = node.enqueue("a")
     #expect(node.dispatch([session]).first?.limits.memory == 4_096)
   }

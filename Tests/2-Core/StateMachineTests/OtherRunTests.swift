@@ -10,7 +10,7 @@ import Units
 
   private mutating func begin(version: UInt32 = 13, _ change: (inout Job) -> Void = { _ in }) {
     node = SingleNode(version: version)
-    node.worker(on: "h")
+    node.worker(on: "h") { $0.capabilities?.features.append("parameters") }
     node.singleTryJobs("a") {
       $0.timeouts = Timeouts(attempt: .hours(9))
       change(&$0)
