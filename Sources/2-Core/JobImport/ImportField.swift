@@ -47,7 +47,7 @@ extension ImportField<Job> {
 
   private static let process: [Self] = [
     Self("command", \.command, .removesImported) { $0 },
-    Self("stop_on_error", \.stopOnError, .usual) { $0 == false ? "false" : "" },
+    Self("stop_on_error", \.stopOnError, .usual) { $0.map(String.init) ?? "" },
     Self("input", \.input, .removesImported) { $0 },
     Self("shell", \.shell, .removesImported) { $0 },
     Self("user", \.user, .removesImported) { $0 },

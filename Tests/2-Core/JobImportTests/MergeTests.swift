@@ -25,7 +25,7 @@ struct MergeTests {
   @Test func theFileDecidesOnlyWhatItHasChanged() {
     var cluster = ImportTarget()
     cluster.load("A=1\nB=1\nC=1\n0 1 * * * a")
-    cluster.jobs[0].command = "fixed"
+    (cluster.jobs[0].command, cluster.jobs[0].stopOnError) = ("fixed", false)
     cluster.jobs[0].placement?.required = "host = db2"
     cluster.jobs[0].timeouts?.attempt = .hours(1)
     cluster.jobs[0].environment[0].value = "edit"
@@ -136,7 +136,7 @@ struct MergeTests {
     var cluster = ImportTarget()
     cluster.jobs = [Self.released]
     (cluster.jobs[0].enabled, cluster.jobs[0].counts) = (false, [Count(name: "WAITING", count: 1)])
-    #expect(cluster.load(Self.backup)[0].mask.isEmpty)
+    #expect(cluster.load(Self.backup)[0].mask == ["stop_on_error"])
     for overwrites in [true, false] {
       cluster.options.overwrites = overwrites
       let job = cluster.load(Self.backup)[0].job
@@ -151,6 +151,8 @@ struct MergeTests {
     #expect(manifest.value(at: "/capabilities/jobs/handlers/0/stopOnError") == .bool(false))
     var cluster = ImportTarget()
     #expect(cluster.load(Self.backup).map(\.job.stopOnError) == [false])
+    cluster.jobs[0].stopOnError = true
+    #expect(outcomes(cluster.load(Self.backup)) == ["stop_on_error EDIT_KEPT"])
   }
 
   @Test func anInterruptedImportFinishesItsSchedules() throws {

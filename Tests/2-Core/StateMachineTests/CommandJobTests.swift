@@ -42,7 +42,8 @@ import Units
   }
 
   private static let scripts: [(String, Bool, Change)] = [
-    ("a\nb", true, { _ in }), ("# a\n\nb", true, { $0.shell = "/usr/bin/bash" }),
+    ("a\nb", true, { _ in }), ("a\n\nb", true, { $0.shell = "/usr/bin/bash" }),
+    ("# a\nb", false, { _ in }),
     ("a\nb", true, { $0.launcher = "ssh" }),
     ("a\nb", true, { ($0.edition, $0.stopOnError) = (nil, true) }),
     ("a\nb", false, { $0.edition = nil }), ("a\nb", false, { $0.stopOnError = false }),
