@@ -687,7 +687,7 @@ NOTICES: list[Case] = [
         "digest_window": "30s", "smtp_url": f"smtp://{NOBODY}", "sender": "carillon@example.org"}}),
     ("NoticeService.UpdateNoticeSettings", "FIELD_INVALID / ", {
         "settings": {"operators": ["none-~"]}, "update_mask": "operators", "validate_only": True}),
-    ("NoticeService.UpdateNoticeSettings", " / UNIMPLEMENTED|FIELD_UNKNOWN", {
+    ("NoticeService.UpdateNoticeSettings", " / UNIMPLEMENTED|FIELD_INVALID", {
         "settings": {"no_operators": True}, "update_mask": "noOperators"}),
     ("NoticeService.CreateNoticeChannel", "FIELD_INVALID / ", {
         "channel": {"name": "hook-~", "url": f"http://{NOBODY}/"}, "validate_only": True}),
