@@ -268,12 +268,15 @@ class Traces(unittest.TestCase):
 
     def test_a_job_cannot_read_the_headers(self):
         cluster, headers = self.other_cluster(), self.dir / "headers"
-        self.node(cluster, "own", "--traces-endpoint", self.plain.url, "--traces-headers", headers)
-        script = f"cat {headers} || true; echo tried"
-        cluster.ctl("job", "create", "read", "--command", script)
-        ran = cluster.ctl("run", "read", "--follow")
-        self.assertIn("tried", ran.stdout)
-        self.assertNotIn(SECRET, ran.stdout + ran.stderr)
+        flags = "--traces-endpoint", self.plain.url, "--traces-headers", headers
+        self.node(cluster, "own", "--workers", 1, *flags)
+        other = self.dir / "readable"
+        other.write_text("public\n")
+        cluster.ctl("job", "create", "read", "--command", f"cat {other} {headers} || true")
+        run = cluster.ctl("run", "read", "--wait", "-o", "name").strip()
+        log = cluster.ctl("execution", "logs", run)
+        self.assertIn("public", log)
+        self.assertNotIn("Authorization", log)
 
     def test_an_unknown_certificate_gets_nothing(self):
         self.node(self.other_cluster(), "wary", "--traces-endpoint", self.secure.url)

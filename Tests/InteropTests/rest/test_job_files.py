@@ -93,7 +93,7 @@ jobs:
         wanted = [
             {
                 "name": f"odd{index}",
-                "command": f"{text()}x{text()}",
+                "command": f"{text()}x{text()}".replace("\r\n", "\r \n"),
                 "environment": {"A": text(), "ON": text()},
                 "config": {text(): [text(), {text(): text()}, 1.5, None]},
                 "payloadSchema": {"items": {"type": "string", "enum": [text()]}},
@@ -108,7 +108,7 @@ jobs:
         ).stdout
         self.assertIn("command: |", exported)
         self.assertEqual(yaml.safe_load(exported)["jobs"], self.export(*names))
-        for file in exported, yaml.safe_dump(wanted, sort_keys=False):
+        for file in exported, yaml.safe_dump(wanted, sort_keys=False, width=10_000):
             said = self.ctl("job", "apply", "-f", "-", "--check", stdin=file)
             self.assertIn("80 unchanged", said)
 
@@ -284,7 +284,7 @@ jobs:
         self.assertEqual(applied["module"]["manifest"]["version"], "1.20")
         self.ctl("module", "init", self.folder, "--language", "sh", status=65)
         self.write("module.json", "{}")
-        self.assertIn("module.yaml is ignored", self.ctl("module", "validate", self.folder))
+        self.assertIn("several manifests", self.ctl("module", "validate", self.folder, status=65))
 
     def test_mistakes_in_a_manifest_name_their_line(self):
         for line, commands in [
