@@ -123,11 +123,12 @@ class WithoutANode(Case):
             "a.py": """
                 import os
                 def run(c):
-                    return [c.secret("db/key")[::-1], c.secret("db/key"), os.getcwd(), os.environ["TZ"]]
+                    key = c.secret("db/key")
+                    return key if c.payload else [key[::-1], os.getcwd(), os.environ["TZ"]]
                 """,
             "a.mjs": """
                 export default (c) =>
-                  [[...c.secret("db/key")].reverse().join(""), c.secret("db/key"),
+                  c.payload === 1 ? c.secret("db/key") : [[...c.secret("db/key")].reverse().join(""),
                    process.cwd(), process.env.TZ];
                 """,
         }
@@ -135,9 +136,10 @@ class WithoutANode(Case):
         keys = {"directory": "/usr", "environment": {"TZ": "CET"}}
         keys["secrets"] = [{"name": "db/key", "environment": "KEY"}]
         for handler in ("a.py#run", "a.mjs"):
-            backwards, masked, *rest = self.result(handler, files, flag, **keys)
-            self.assertEqual([backwards, *rest], ["hgfedcba", "/usr", "CET"])
-            self.assertNotIn("abcdefgh", masked)
+            self.assertEqual(self.result(handler, files, flag, **keys), ["hgfedcba", "/usr", "CET"])
+            end = self.attempt(handler, files, flag, "--payload", "1", **keys)
+            self.assertIn("the result contains the value of one of the job's secrets", end["error"])
+            self.assertNotIn("abcdefgh", str(end))
 
 
 class Join(Case):

@@ -305,7 +305,9 @@ class Outcomes(Case):
             run = Run(row.command, *flags)
         found = run.end("COMPLETED" if row.failure is None else "FAILED")
         if place == "step":
-            listed = cluster.ctl("execution", "list", "--filter", f"parent = {run.id}", "-o", "name")
+            listed = cluster.ctl(
+                "execution", "list", "--filter", f"parent = {run.id}", "-o", "name"
+            )
             run.id = listed.strip()
             found = run.get()
         log = run.log()

@@ -132,7 +132,8 @@ class Secrets(unittest.TestCase):
         self.api.ok("PATCH", "/secrets/db/password", {"modules": ["m"]})
         self.ctl("secret set Bad/Name", value, fails=True)
         self.ctl(f"secret set a {value.decode()}", fails=True)
-        for mode, words in [("print", digest(value)), ("fail", "cannot log in with")]:
+        self.assertIn(digest(value), self.run_job())
+        for mode, words in [("print", "the result contains"), ("fail", "cannot log in with")]:
             self.assertIn(words, self.run_job(mode))
             self.assertIn(words, self.ctl(f"execution logs {self.execution}", fails=None))
         self.assertIn("job use", self.ctl("secret get db/password -o json"))

@@ -92,7 +92,8 @@ test("a context masks secrets, and records a handler's calls", () => {
   const context = testing.context(undefined, { event, secrets: { key: "open-sesame" }, attempt: 4 });
   assert.deepEqual([context.payload, context.isLastAttempt], [{ n: 1 }, true]);
   context.log("the key is %s", context.secret("key"));
-  context.emit("said", "open-sesame", { key: "k" });
+  assert.throws(() => context.emit("said", "open-sesame"), /one of the job's secrets/);
+  context.emit("said", "hello", { key: "k" });
   context.progress(50, "half");
   context.snooze("1m30s");
   assert.deepEqual([context.logs.length, context.emitted[0].key], [1, "k"]);

@@ -291,8 +291,8 @@ extension ProcessTests {
         var worker = CarillonWorker(address, options: options)
         worker.handle("leaks") { context in
           let secret = try context.secret("password")
-          context.log("it is \(secret)")
-          return [secret, "\(secret.count)"]
+          context.log("it is \(secret), \(secret.count) letters")
+          return [secret]
         }
         return worker
       }
@@ -305,8 +305,9 @@ extension ProcessTests {
       let ended = try await client.finish("leaks") {
         $0.secrets = [SecretReference(name: "password")]
       }
-      let shown = try await ended.result(as: [String].self) + [client.log(of: ended.id)]
-      #expect(shown[1] == "14" && shown[2].contains("it is") && !shown.joined().contains("hunter2"))
+      let log = try await client.log(of: ended.id)
+      #expect(ended.state == .failed && ended.error.contains("one of the job's secrets"))
+      #expect(log.contains("it is ***, 14 letters") && !"\(log) \(ended)".contains("hunter2"))
       kill(getpid(), SIGTERM)
       try await stopped
     }
