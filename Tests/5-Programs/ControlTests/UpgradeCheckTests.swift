@@ -140,16 +140,45 @@ import Units
       ({ $0.workers = [Worker(name: "w", softwareVersion: "0.4.0")] }, ["OLD_WORKERS"], true),
       ({ $0.workers = [Worker(name: "w", softwareVersion: "0.6.0")] }, [], false),
       ({ $0.modules = [disabled] }, ["UNREAD_MODULES"], true),
-      ({ $0.jobs["a"] = Self.task() }, ["DJANGO_OPTIONS"], true),
+      ({ $0.jobs["a"] = Self.task() }, ["DJANGO_OPTIONS", "DROPPED_RESULTS"], true),
       ({ $0.hasSSHHosts = true }, ["SSH_HOSTS"], false),
       ({ $0.settings.idempotencyKeys = 8_000_000 }, ["IDEMPOTENCY_KEYS"], false),
       ({ $0.settings.scheduledDeadLetters = 1_000_000 }, ["SCHEDULED_DEAD_LETTERS"], false),
-      ({ $0.jobs["a"] = idle }, ["FIELDS_WITHOUT_EFFECT"], false),
+      (
+        { $0.jobs["a"] = idle }, ["FIELDS_WITHOUT_EFFECT", "STARTS_ONCE", "BACKGROUND_PROCESSES"],
+        false
+      ),
     ]
     for (change, codes, needsAction) in cases {
       let report = UpgradeReport(Self.input([], change))
       #expect(report.cluster.map(\.code) == codes)
       #expect(report.needsAction == needsAction, "\(codes)")
+    }
+  }
+
+  @Test func eachChangedDefaultIsReportedIfAJobReliesOnIt() {
+    let plain = ["STARTS_ONCE", "BACKGROUND_PROCESSES"]
+    let cases: [((inout Job) -> Void, [String])] = [
+      ({ _ in }, plain), ({ $0.retry = RetryPolicy(retries: 1) }, ["BACKGROUND_PROCESSES"]),
+      ({ ($0.retry, $0.keepBackground) = (RetryPolicy(onLost: .repeat), true) }, []),
+      ({ $0.command = "dump | gzip" }, ["PIPELINES"] + plain),
+      ({ $0.command = "stop; dump | gzip" }, plain),
+      ({ ($0.command, $0.stopOnError) = ("a; b", true) }, ["STATEMENTS"] + plain),
+      ({ ($0.command, $0.handler) = ("", "h") }, ["DROPPED_RESULTS"]),
+      ({ $0.target = Target(mode: .all, wave: 1) }, plain + ["WAVES"]),
+      ({ $0.target = Target(mode: .all, wave: 1, stopAfter: 2) }, plain),
+      ({ $0.deduplication = Deduplication(conflict: .keep) }, plain + ["DEDUPLICATION_KEYS"]),
+      (
+        { $0.resources = ResourceLimits(memoryBytes: 1 << 30) },
+        ["STARTS_ONCE", "MEMORY_LIMITS", "BACKGROUND_PROCESSES", "RESOURCE_LIMITS"]
+      ),
+    ]
+    for (change, codes) in cases {
+      var job = Job(name: "a", command: "true", edition: 2027)
+      change(&job)
+      let found = ChangedDefault.findings(Self.input([job]))
+      #expect(found.map(\.code) == codes)
+      #expect(found.allSatisfy { $0.subjects == ($0.needsAction ? ["a"] : []) })
     }
   }
 

@@ -4,7 +4,7 @@ internal import StateMachine
 /// A default that changes for stored jobs too, because the earlier one gave wrong results.
 struct ChangedDefault {
   var code: String
-  /// False if the change concerns most jobs, and few of them need an edit.
+  /// False if the change concerns most jobs, and few of them need an edit. They are then not listed.
   var needsAction = true
   var text: String
   var affects: (MigratedJob) -> Bool
@@ -15,7 +15,8 @@ struct ChangedDefault {
       let names = jobs.filter(change.affects).map(\.old.name)
       guard !names.isEmpty else { return nil }
       return ClusterFinding(
-        code: change.code, needsAction: change.needsAction, text: change.text, subjects: names)
+        code: change.code, needsAction: change.needsAction, text: change.text,
+        subjects: change.needsAction ? names : [])
     }
   }
 
@@ -59,6 +60,61 @@ struct ChangedDefault {
         code: "MEMORY_LIMITS", needsAction: false,
         text: "An attempt that runs out of memory will use a retry, like any other failure."
       ) { $0.new.resources?.memoryBytes ?? 0 > 0 },
+      ChangedDefault(
+        code: "BACKGROUND_PROCESSES", needsAction: false,
+        text: """
+          A command will fail if its worker has to kill background processes that it has left behind. \
+          Their logs say "left running" today. End the command with 'wait', or set waitForBackground or \
+          keepBackground.
+          """
+      ) { $0.commands.contains { $0.isCommand && !$0.keepBackground && !$0.waitForBackground } },
+      ChangedDefault(
+        code: "DROPPED_RESULTS", needsAction: false,
+        text: """
+          An attempt will fail without a retry if its result cannot be stored, if its result or an event \
+          contains one of its secrets, or if its worker cuts off work that it has not awaited.
+          """
+      ) { !$0.new.handler.isEmpty || !$0.new.allSecrets.isEmpty },
+      ChangedDefault(
+        code: "WAVES",
+        text: """
+          These jobs will start no further wave after a host has failed. If their waves only spread the \
+          load, set target.stopAfter: 10000.
+          """
+      ) { $0.new.stopsWavesByDefault },
+      ChangedDefault(
+        code: "DEDUPLICATION_KEYS",
+        text: """
+          Requests for these jobs will be duplicates only if their payloads are equal. If all requests \
+          must be duplicates, set deduplication.key to a constant right after the upgrade.
+          """
+      ) { $0.new.deduplicatesByPayload && $0.source != .django },
+      ChangedDefault(
+        code: "OVERLAP", needsAction: false,
+        text: """
+          A schedule's overlap policy will also apply while another run of its job has the same values, \
+          such as a manual run. To let them overlap, set overlap: allow.
+          """
+      ) { $0.schedules.contains(where: \.yieldsToOtherRuns) },
+      ChangedDefault(
+        code: "RESOURCE_LIMITS",
+        text: """
+          These jobs set resource limits, so they will not run on SSH hosts or in the workers of \
+          libraries, which cannot enforce them. Remove the limits of a job that runs there.
+          """
+      ) { $0.new.setsResourceLimits },
+      ChangedDefault(
+        code: "RECIPIENTS", needsAction: false,
+        text: """
+          A new recipient will be rejected until 'clusterctl notification setup' has set up a way to \
+          reach it. Stored recipients are kept.
+          """
+      ) { $0.new.notify?.to.isEmpty == false },
+      ChangedDefault(
+        code: "IMPORTS", needsAction: false,
+        text:
+          "An import will need --on, and will fail instead of skipping a line that it cannot import."
+      ) { $0.source == .imported },
     ]
   }
 }
