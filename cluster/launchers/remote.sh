@@ -148,7 +148,7 @@ settle() {
   fi
   outlast_grace || return 0
   state=left hint=' (to keep such processes, set keepBackground on the job or the step)'
-  cut_off=$(find_cut_off && name_left)
+  is_interrupted || cut_off=$(find_cut_off && name_left)
   ! is_interrupted && [ -z "${is_in_pod:-}$cut_off" ] || hint=''
   echo "killing these processes, which were left running: $(name_left)$hint"
 }

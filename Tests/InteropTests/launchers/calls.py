@@ -53,7 +53,7 @@ class Call:
         self.status = self.process.wait(60)
         self.log, self.result = self.read("out"), self.read("result")
         self.error = "".join(self.read("err").splitlines()[-1:])
-        lines = map(json.loads, self.read("lines").splitlines())
+        lines = map(json.loads, filter(None, self.read("lines").splitlines()))
         self.report = {name: value for line in lines for name, value in line.items()}
         self.outcome, self.is_clean = self.report.get("outcome"), (self.folder / "clean").exists()
         return self

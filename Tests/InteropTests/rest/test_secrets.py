@@ -137,7 +137,7 @@ class Secrets(unittest.TestCase):
             self.assertIn(words, self.run_job(mode))
             self.assertIn(words, self.ctl(f"execution logs {self.execution}", fails=None))
         self.assertIn("job use", self.ctl("secret get db/password -o json"))
-        self.assertEqual(self.ctl("audit --method ResolveSecrets -o json").count("job=use"), 2)
+        self.assertEqual(self.ctl("audit --method ResolveSecrets -o json").count("job=use"), 3)
         for path in ("/secrets", "/secrets/db/password", "/secrets/db%2Fpassword", "/events"):
             self.printed.append(json.dumps(self.api.ok("GET", path)).encode())
         restore = f"snapshot restore backup --data new --name n2 --address {self.nodes['n2'].address} --run"
