@@ -62,7 +62,7 @@ ROWS = [
     Row("nan", "c.emit(p['event']); return [float('nan')]", "c.emit(p.event); return [NaN]", FAILED),
     Row("deep", "return json.loads('[' * 65 + ']' * 65)", "return JSON.parse('['.repeat(65) + ']'.repeat(65))", FAILED),
     Row("map", None, "return new Map([[1, 2]])", FAILED),
-    Row("function", "return len", "return () => 1", FAILED),
+    Row("returned-function", "return len", "return () => 1", FAILED),
     Row("empty-instance", None, "return [new (class {})()]", Outcome(result=[{}])),
     Row("all-settled", None, "return Promise.allSettled([Promise.reject(new Error('a'))])", FAILED),
     Row("promises-inside", None, "return [1].map(() => work(0.2))", replace(FAILED, finished=1)),
