@@ -340,15 +340,15 @@ class ScriptTests(Case):
         self.assertEqual(end["result"], 2)
         self.assertNotIn("warning", end["log"])
 
-    def test_a_script_that_only_exports_fails(self):
+    def test_a_script_that_only_exports_is_rejected(self):
         for file, source, name in [
             ("a.js", "module.exports = async () => {\n  return 1;\n};", "default"),
             ("a.mjs", "#!/usr/bin/env node\nexport default () => 1;", "default"),
             ("a.py", "def handle(context):\n    return 1", "handle"),
         ]:
             with self.subTest(file):
-                end = self.attempt(file, {file: source})
-                self.assertIn(f'set "handler": "{file}#{name}"', end["error"])
+                with self.assertRaisesRegex(AssertionError, f'set "handler": "{file}#{name}"'):
+                    self.attempt(file, {file: source})
                 self.assertEqual(self.result(f"{file}#{name}", {file: source}), 1)
 
     def test_the_error_of_a_node_script_is_its_exception(self):

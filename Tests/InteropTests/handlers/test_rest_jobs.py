@@ -26,6 +26,16 @@ class JobTests(NodeCase):
     def names(self, path):
         return [job["name"] for job in self.api.ok("GET", path)["jobs"]]
 
+    def test_a_script_that_never_calls_its_function_does_not_complete(self):
+        self.deploy({"a.sh": "", "a.py": "def run(context):\n    pass\n"})
+        self.api.ok(
+            "POST", "/jobs", {"name": "idle", "moduleId": self.module["id"], "handler": "a.py"}
+        )
+        self.worker("w")
+        end = self.ended(self.execute("idle"))
+        self.assertEqual(end["state"], "FAILED")
+        self.assertIn('set "handler": "a.py#run"', str(end))
+
     def test_a_job_follows_its_module(self):
         waiting = self.execute("j")
         self.deploy({"a.sh": "echo 2 >&3"})

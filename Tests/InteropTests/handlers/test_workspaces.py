@@ -11,7 +11,7 @@ class Workspaces(NodeCase):
         self.worker("w1")
         steps = [
             'write -- echo "$CARILLON_RUN" > first',
-            'read:write -- grep -x "$CARILLON_RUN" "$CARILLON_WORKSPACE/first"; [ $? = 1 ]',
+            'read:write -- grep -x "$CARILLON_RUN" "$CARILLON_WORKSPACE/first" || s=$?; [ "$s" = 1 ]',
         ]
         self.ctl("job", "create", "f", "--workspace", *(f"--step={one}" for one in steps))
         run = self.execute("f")

@@ -93,7 +93,7 @@ jobs:
         wanted = [
             {
                 "name": f"odd{index}",
-                "command": f"{text()}x{text()}".replace("\r\n", "\r \n"),
+                "command": f"{text()}x{text()}".replace("\r", "\r "),
                 "environment": {"A": text(), "ON": text()},
                 "config": {text(): [text(), {text(): text()}, 1.5, None]},
                 "payloadSchema": {"items": {"type": "string", "enum": [text()]}},
