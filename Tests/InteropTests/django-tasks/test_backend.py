@@ -203,7 +203,8 @@ class Backend(Case):
 
     def test_a_task_is_found_if_an_operators_deduplication_has_replaced_it(self):
         self.addCleanup(manage, "flush", "--no-input")
-        edit = api.Job(name="unit.test_backend.plain", deduplication={"conflict": "REPLACE"})
+        rule = {"conflict": "REPLACE", "key": "all"}
+        edit = api.Job(name="unit.test_backend.plain", deduplication=rule)
         request = api.UpdateJobRequest(job=edit, update_mask={"paths": ["deduplication"]})
         self.client.call(api.JobService.UpdateJob, request)
         later = plain.using(run_after=timezone.now() + timedelta(days=1))

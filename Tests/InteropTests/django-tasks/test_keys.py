@@ -336,11 +336,19 @@ class Deduplication(ProjectCase):
         first, _ = app.export.enqueue(1), app.export.enqueue(2)
         self.assertEqual(app.export.get_result(first.id).status, "READY")
         app.export.enqueue(1)
-        self.edit("export", deduplication={"conflict": "KEEP"})
+        self.edit("export", deduplication={"conflict": "KEEP", "key": "*"})
         dropped = app.export.get_result(app.export.enqueue(3).id)
         self.assertEqual((dropped.status, dropped.attempts), ("FAILED", 0))
         self.start_worker()
         self.assertEqual(self.outcome(first), [1, "csv"])
+
+    def test_an_operators_rule_without_a_key_compares_the_arguments(self):
+        app = self.export({"conflict": "keep"}, ONE_KEY)
+        self.edit("export", deduplication={"conflict": "KEEP"})
+        later = app.export.using(run_after=timezone.now() + timedelta(hours=1))
+        for task in app.export, later:
+            task.enqueue(1), task.enqueue(2), task.enqueue(1, "csv")
+        self.assertEqual(len(list(self.client.executions(job=f"{self.name}.app.export"))), 4)
 
     def test_a_duplicate_that_an_earlier_release_recorded_shares_only_a_result_with_its_key(self):
         for rule, options, outcome in (

@@ -42,10 +42,8 @@ def options_of(task: Task[..., Any], backend: Mapping[str, Any]) -> dict[str, An
 def add_pointers(job: api.Job, task: Task[..., Any]) -> None:
     """Turns the parameters that `@job` names into the job's pointers."""
     names, rule = _tasks.key_names.get(task.module_path, {}), job.deduplication
-    if rule.ByteSize() and not rule.key_pointer and not rule.key:
-        # The cluster's default key would depend on how a call spells its arguments.
-        has_parameters = bool(_keys.Parameters(task).signature.parameters)
-        names = {"deduplication_key": "*" if has_parameters else [], **names}
+    if pointer := _keys.shared_pointer(rule, task):
+        rule.key_pointer = pointer
     for option, value in names.items():
         try:
             pointer = _keys.Parameters(task).pointer(value)

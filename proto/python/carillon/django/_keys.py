@@ -196,6 +196,13 @@ def pointers(job: api.Job) -> Iterator[tuple[str, str]]:
     return ((name, pointer) for name, pointer in found.items() if pointer)
 
 
+def shared_pointer(rule: api.Deduplication, task: Task[..., Any]) -> str:
+    """Returns the pointer to the rule's key. The cluster's default would depend on a call's spelling."""
+    if rule.key_pointer or rule.key or not rule.ByteSize():
+        return rule.key_pointer
+    return ALL_ARGUMENTS if Parameters(task).signature.parameters else NO_ARGUMENTS
+
+
 def replaces(job: api.Job | None) -> bool:
     """Returns whether a task of this job may replace the payload of a waiting one."""
     return job is not None and job.deduplication.conflict in _REPLACING
@@ -204,14 +211,14 @@ def replaces(job: api.Job | None) -> bool:
 def set_keys(request: api.EnqueueRequest, job: api.Job, task: Task[..., Any]) -> None:
     """Gives the request the keys that the job asks for, in place of those that it has."""
     if not (request.dedup_key or request.concurrency_key or request.fairness_key):
-        if not any(pointers(job)):
+        if not any(pointers(job)) and not job.deduplication.ByteSize():
             return
     payload = decode(request.payload, "")
-    call, shared = Call(task, payload, may_guess=True), job.deduplication.key_pointer
+    call, shared = Call(task, payload, may_guess=True), shared_pointer(job.deduplication, task)
     if not call.is_bound and any([request.dedup_key, request.concurrency_key]):
         return  # The version of the code that has enqueued the task knew its signature.
     # A wrong guess only delays a call if it concerns a limit, but here it would drop the call.
-    request.dedup_key = Call(task, payload).key(shared) if shared else ""
+    request.dedup_key = Call(task, payload).key(shared) if shared else job.deduplication.key
     for field, pointer in (
         ("concurrency_key", job.concurrency.key_pointer),
         ("fairness_key", job.fairness_pointer),
@@ -237,8 +244,7 @@ def set_start(request: api.EnqueueRequest, job: api.Job) -> None:
     if rule.conflict in (rule.REPLACE, rule.AFTER):
         bring_start(request)
     elif rule.conflict not in (rule.DEBOUNCE, rule.REFUSE):
-        shared = "*" if rule.ByteSize() and not rule.key_pointer else ""
-        if key := request.dedup_key or rule.key or shared:
+        if key := request.dedup_key:
             request.dedup_key = _short(f"{key}@{request.not_before_time.ToJsonString()}")
 
 

@@ -248,7 +248,7 @@ class Outbox:
 
     def _replace_overtaken(self, ids: list[str], job: api.Job, key: str, execution: str) -> None:
         """Does what the cluster would have done if these rows had arrived first."""
-        if not key and job.deduplication.key_pointer:
+        if not key:
             return
         for row in self.rows.filter(id__in=ids):
             request = self._request(row, job)
