@@ -219,7 +219,7 @@ EXECUTIONS: list[Case] = [
     ("ExecutionService.Enqueue", "", {
         "job": "run-~", "children": [{"job": "run-~", "target": {"mode": "ALL"}}]}),
     ("ExecutionService.EnqueueBatch", "", {"requests": [
-        {"job": "run-~", "child_policy": "IGNORE", "target": {"wave": 2}}]}),
+        {"job": "run-~", "child_policy": "IGNORE", "target": {"mode": "ONE"}}]}),
     ("JobService.CreateJob", "FLOW_CYCLE", {"job": {
         "name": "cycle-~", "steps": [{"name": "a", "needs": ["a"]}]}}),
     ("ExecutionService.EnqueueBatch", "", {"requests": [
