@@ -136,7 +136,7 @@ class Errors(ProjectCase):
         self.start_worker()
         for task, status in [
             (app.large, "FAILED"),
-            (app.infinite, "SUCCESSFUL"),
+            (app.infinite, "FAILED"),
             (app.forgetful, "FAILED"),
             (app.blocking, "SUCCESSFUL"),
         ]:

@@ -165,7 +165,7 @@ class Commands:
         self.fail("the command never started")
 
     def test_successor_of_a_killed_worker_cleans_up_before_the_retry(self):
-        run = Run("[ $CARILLON_ATTEMPT = 2 ] || SLEEP", *self.via())
+        run = Run("[ $CARILLON_ATTEMPT = 2 ] || SLEEP", *self.via(), "--on-lost", "repeat")
         run.asleep()
         worker.kill()
         try:

@@ -137,9 +137,9 @@ def _call(result: TaskResult[..., Any], context: Context) -> Any:
     try:
         value = normalize_json(value)
         # The worker checks the result too, but only after `task_finished` has announced the outcome.
-        result = dumps_result(value)
-        context._attempt.masker.reject_secrets(result, "the result")
-        size = len(result)
+        encoded = dumps_result(value)
+        context._attempt.masker.reject_secrets(encoded, "the result")
+        size = len(encoded)
         limit = context._attempt.lease.max_result_bytes or _DEFAULT_RESULT_BYTES
         if size > limit:
             raise ValueError(
