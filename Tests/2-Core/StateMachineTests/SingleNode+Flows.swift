@@ -127,6 +127,10 @@ extension SingleNode {
     where job.steps[index].lacksUndoes && machine.version.follows(.oneSetOfDefaults) {
       job.steps[index].undoesAll = true
     }
+    // These tests describe graphs. `ListedOrderTests` covers the flows that have no needs at all.
+    if !job.steps.isEmpty, !job.steps.statesNeeds, machine.version.follows(.listedOrder) {
+      job.steps[0].needsNothing = true
+    }
     return send(.createJob, CreateJobRequest(job: job))
   }
 

@@ -87,8 +87,10 @@ import Units
 
   /// Each word is a step's name, a colon and the steps that it needs.
   @Test(arguments: [
-    ("a:", "add 1", "a: :a"), (":", "add 1", "step-1: :step-1"), ("", "add 0", ":"),
-    ("step-2: :", "add 2", "step-2: step-3: :step-3"), ("a: b:", "down 0", "b: a:"),
+    ("a:", "add 1", "a: :"), ("a: b:", "add 2", "a: b: :"), ("a:none", "add 1", "a:none :a"),
+    (":none", "add 1", "step-1:none :step-1"), ("", "add 0", ":"),
+    ("step-2:none :", "add 2", "step-2:none step-3: :step-3"), ("a: b:", "down 0", "b: a:"),
+    ("a:none b:a", "down 0", "b:none a:b"),
     ("a: b:a c:b d:c", "up 2", "a: c:a b:c d:b"),
   ])
   func orderOfTheCardsIsTheOrderOfAChain(before: String, button: String, after: String) {

@@ -17,6 +17,8 @@ import Units
        "allowFailure": true, "condition": "outputs.a.rows > 0", "spread": true, "shareWorkspace": false,
        "repeatOnChange": false, "inputs": {"n": "item", "rows": "outputs.a.rows"}},
       {"name": "all", "command": "x", "when": "failure", "undoes": "all", "keepBackground": true},
+      {"name": "first", "command": "x", "needs": [], "stopOnError": false},
+      {"name": "second", "command": "x", "needs": ["none"]},
       {"name": "boot", "command": "x", "needs": ["a"], "expectReboot": true},
       {"name": "b", "command": "x", "when": "failure", "undoes": ["all"]},
       {"name": "c", "command": "x", "when": "failure", "undoes": ["none"]},

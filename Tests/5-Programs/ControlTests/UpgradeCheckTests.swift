@@ -85,7 +85,15 @@ import Units
           "REJECTED shareWorkspace", "REJECTED spread",
         ]
       ),
-      ([Job(name: "a", command: "true", launcher: "docker")], ["CHANGES interruptionUsesRetry"]),
+      ([Job(name: "a", command: "true", launcher: "docker")], []),
+      (
+        [Job(name: "a", retry: RetryPolicy(retries: 1), command: "true", launcher: "docker")],
+        ["CHANGES interruptionUsesRetry"]
+      ),
+      (
+        [Job(name: "a", steps: [first, FlowStep(name: "b", command: "x")], edition: 2027)],
+        ["SET first needs []", "SET b needs []", "REJECTED needs"]
+      ),
       ([Self.task(Deduplication(conflict: .keep))], ["SET deduplicationKey []"]),
       ([Self.task(Deduplication(keyPointer: "/kwargs/id"))], ["CHANGES deduplication"]),
       ([Self.task(Deduplication(keyPointer: "/keys/all"))], []),

@@ -375,7 +375,7 @@ extension Simulation {
     // Apart from the jobs of flows, only the job of `restrictWork` has no retries.
     let isOfRun = lease.job.hasPrefix(RunJobs.prefix)
     let isProtected =
-      lease.launch?.environment.contains(RunJobs.startsOnce) == true
+      lease.config == RunJobs.startsOnce
       && lease.runOutcome == .unspecified
     if lease.maxAttempts == 1, !isOfRun || isProtected,
       !clients.startedOnce.insert(execution).inserted

@@ -25,8 +25,8 @@ struct RunJobs {
   /// The list that steps fan out over, as a member of every payload and every result.
   static let list = #""list":[1,2]"#
   static let listCount = 2
-  /// Shows a worker that the job has left `on_lost` at its default.
-  static let startsOnce = Label("STARTS_ONCE", "1")
+  /// The configuration that shows a worker that the job has left `on_lost` at its default.
+  static let startsOnce = Bytes(#"{"once":true}"#.utf8)
 
   var random: SeededGenerator
   private(set) var revision = 0
@@ -61,7 +61,7 @@ struct RunJobs {
     if job.runsCommands, version.follows(.commandsStartOnce) {
       // Repeatable commands remain the majority, because `SuspectOracle` needs repeated losses.
       if revision % 3 == 0 {
-        job.environment = [Self.startsOnce]
+        job.config = Self.startsOnce
       } else {
         job.repeatLostAttempts()
       }

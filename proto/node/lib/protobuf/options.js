@@ -63,6 +63,8 @@ function optionsIn(type, value, path) {
   for (const key in KEYS[type]) {
     const item = fields[key];
     if (item === undefined || item === null || (key === "every" && fields.unit && /^\d+$/.test(item))) continue;
+    // A step that was read from the cluster has an empty `needs` even if it runs in the listed order.
+    if (key === "needs" && fields.needsNothing !== undefined) continue;
     delete fields[key];
     for (const [name, one] of Object.entries(parsed(KEYS[type][key], item, join(path, key)))) {
       if (fields[name]) throw new TypeError(`${join(path, key)} ${quoted(item)} cannot be combined with ${name}`);
