@@ -28,7 +28,7 @@ struct ExecutionService {
       let request = try RunCommandRequest(decoding: body)
       try UnusableValues.check(request)
       return ServiceContext.ConvertedRequest(
-        kind: .runCommand, body: body, ignoredFields: try IgnoredFields.check(request))
+        kind: .runCommand, body: body, ignoredFields: IgnoredFields.check(request))
     }
     context.registerWrite(&router, Method.approveExecution, .approveExecution)
     context.registerWrite(&router, Method.refuseExecution, .refuseExecution)

@@ -177,11 +177,13 @@ enum IgnoredFields {
       FieldWithoutEffect("wait", "a dry run starts no execution to wait for; remove it"))
   }
 
-  static func check(_ request: RunCommandRequest) throws(Failure) -> Check {
-    if request.target?.stopsInVain == true {
-      throw failure(FieldWithoutEffect("target.stop_after", Target.noWavesToStop, isHarmful: true))
+  static func check(_ request: RunCommandRequest) -> Check {
+    { machine in
+      guard request.target?.stopsInVain == true else {
+        return machine.unknownHost(in: request.placement, for: request.target).map { failure($0) }
+      }
+      return failure(FieldWithoutEffect("target.stop_after", Target.noWavesToStop, isHarmful: true))
     }
-    return { $0.unknownHost(in: request.placement, for: request.target).map { failure($0) } }
   }
 
   static func check(_ request: RequeueExecutionsRequest) throws(Failure) {
