@@ -170,6 +170,7 @@ class Flows(ConsoleTest):
         self.add_step(name="warm", command="mysql -ps3cr3t9 café")
         order = self.main.locator(".step-order p")
         expect(order).to_have_text(["After stop", "After start"])
+        self.fill_step(2, needs="stop")
         self.fill_step(3, needs="stop")
         expect(order).to_have_text(["After stop", "In parallel with start"])
         stop, start, warm = (b.bounding_box() for b in self.main.locator("#step-graph rect").all())

@@ -14,11 +14,13 @@ extension Job {
   mutating func keepContinuingCommands(of old: Job) {
     guard stopOnError == nil else { return }
     let commands = steps.isEmpty ? [self] : steps.map { running(step: $0.name) }
+    // Release 0.3.0 marked its imports only with a label.
+    let isImported = !importRecord.isEmpty || labels.contains { $0.key == "import" }
     let continuing = commands.indices.filter { index in
       let command = commands[index]
       return command.runsInShell && command.stopOnError == nil
         && !(old.hasEdition && command.hasShellLines)
-        && (command.hasSeveralStatements || !importRecord.isEmpty)
+        && (command.hasSeveralStatements || isImported)
     }
     guard !continuing.isEmpty else { return }
     // A job file can have the job's key before the upgrade, but that must not weaken other steps.
