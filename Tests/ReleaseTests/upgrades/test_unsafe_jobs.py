@@ -24,8 +24,10 @@ class UnsafeJobs(unittest.TestCase):
 
         def create(name: str, flags: list[str], status: int = 0) -> str:
             work = [] if "--step" in flags else ["--command", "true"]
-            command = cluster.programs / "clusterctl", "job", "create", name, *work, *flags
-            return cluster.run(*command, statuses=[status]).stderr
+            program = cluster.programs / "clusterctl"
+            return cluster.run(
+                program, "job", "create", name, *work, *flags, statuses=[status]
+            ).stderr
 
         with cluster.step("before the upgrade"):
             for name, (flags, _) in JOBS.items():
