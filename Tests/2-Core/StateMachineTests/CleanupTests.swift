@@ -291,7 +291,7 @@ import Units
   @Test mutating func hostThatIsLostDuringAStepIsReportedAsAFailure() throws {
     node.stepJob("f", ["a"]) {
       $0.target = Target(mode: .all, waitForHost: .seconds(2))
-      $0.notify = NotifyPolicy(to: [SingleNode.ops])
+      ($0.notify, $0.retry) = (NotifyPolicy(to: [SingleNode.ops]), RetryPolicy(onLost: .repeat))
     }
     _ = node.enqueue("f")
     _ = try start("a@h")

@@ -99,7 +99,7 @@ import Units
 
   @Test mutating func replacedKeyIsComparedByItsBytes() throws {
     _ = node.job("a") {
-      ($0.fairnessPointer, $0.deduplication) = ("/k", Deduplication(conflict: .replace))
+      ($0.fairnessPointer, $0.deduplication) = ("/k", Deduplication(conflict: .replace, key: "all"))
     }
     #expect(Set(add("a", "\u{E9}e\u{301}")).count == 1)
     try node.expectSameAfterRestart()

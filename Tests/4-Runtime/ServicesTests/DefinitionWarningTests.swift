@@ -25,7 +25,7 @@ import Units
   }
 
   @Test func outputs() throws {
-    let rivals = try flow("a -- WRITE", "sub", "c:a,sub -- x")
+    let rivals = try flow("a -- WRITE", "sub needs=none", "c:a,sub -- x")
     #expect(warnings(rivals).map { $0.message.hasPrefix("steps 'a', 'sub':") } == [true])
     #expect(warnings(rivals) { $0.steps[1].needs = ["a"] } == [])
     #expect(warnings(rivals) { $0.steps[2].needs = ["a"] } == [])
@@ -33,9 +33,9 @@ import Units
   }
 
   @Test(arguments: [
-    (["a -- WRITE", "b -- WRITE", "c:a,b -- x"], ["inputs"]),
-    (["a -- WRITE", "b -- WRITE", #"c:a,b condition="outputs.a.file = 1" -- x"#], []),
-    (["a=writer", "b=writer", "c:a,b -- x"], []),
+    (["a -- WRITE", "b needs=none -- WRITE", "c:a,b -- x"], ["inputs"]),
+    (["a -- WRITE", "b needs=none -- WRITE", #"c:a,b condition="outputs.a.file = 1" -- x"#], []),
+    (["a=writer", "b=writer needs=none", "c:a,b -- x"], []),
     (["a for-each=/payload/l -- WRITE", "b for-each=/outputs/a/files -- x"], ["forEach"]),
     (["a for-each=/payload/l -- WRITE", "b for-each=/outputs/a/file -- x"], []),
     (["a for-each=/payload/l -- ./script", "b for-each=/outputs/a/files -- x"], []),

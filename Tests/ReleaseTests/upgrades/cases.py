@@ -70,11 +70,11 @@ JOBS: list[Case] = [
     ("JobService.CreateJob", "FIELD_INVALID", {}),
     ("JobService.CreateJob", "FIELD_INVALID / ", {"job": {
         "name": "idle-~", "handler": "h", "shell": "/bin/sh"}, "validate_only": True}),
-    *[("JobService.CreateJob", f"{reason} / ", {"job": {"name": "unsafe-~", **job}, "validate_only": True}) for reason, job in [
-        ("FIELD_INVALID", {"command": "ls $CARILLON_WORKSPACE"}),
-        ("FIELD_INVALID", {"command": "true", "writable_paths": ["/srv"]}),
-        ("FIELD_INVALID", {"command": "true", "target": {"mode": "ALL", "stop_after": 1}}),
-        ("FIELD_INVALID", {"command": "true", "target": {"mode": "ALL"}, "launcher": "ssh"})]],
+    *[("JobService.CreateJob", "FIELD_INVALID / ", {"job": {"name": "unsafe-~", **job}, "validate_only": True}) for job in list[dict[str, object]]([
+        {"command": "ls $CARILLON_WORKSPACE"},
+        {"command": "true", "writable_paths": ["/srv"]},
+        {"command": "true", "target": {"mode": "ALL", "stop_after": 1}},
+        {"command": "true", "target": {"mode": "ALL"}, "launcher": "ssh"}])],
     ("ExecutionService.Enqueue", "FIELD_INVALID / ", {"job": "bare-~", "target": {"wave": 2}, "validate_only": True}),
     ("JobService.CreateJob", "NAME_INVALID", {"job": {"handler": "h"}}),
     ("JobService.CreateJob", "", {"job": {"name": "camelCase-~", "handler": "h"}}),

@@ -104,6 +104,17 @@ struct ChangedDefault {
           """
       ) { $0.new.setsResourceLimits },
       ChangedDefault(
+        code: "LOST_CONNECTIONS",
+        text: """
+          A lost connection will not be a success, even if its exit code is among the successExitCodes. \
+          For a command that reboots its host, set expectReboot.
+          """
+      ) { job in
+        let codes = job.new.successExitCodes
+        return codes.contains(255)
+          || !codes.isEmpty && job.commands.contains { !$0.launcher.isEmpty }
+      },
+      ChangedDefault(
         code: "RECIPIENTS", needsAction: false,
         text: """
           A new recipient will be rejected until 'clusterctl notification setup' has set up a way to \

@@ -117,8 +117,8 @@ extension ClusterFinding {
     return ClusterFinding(
       code: "FIELDS_WITHOUT_EFFECT", needsAction: false,
       text: """
-        Some jobs have a field that has no effect. They keep it, but the new release rejects the field \
-        if you change its value or create the job again, so remove it from their definitions.
+        Some jobs have a field that has no effect, or an unsafe one. They keep it, but the new release \
+        rejects the field if you change its value or create the job again, so correct their definitions.
         """, subjects: fields.sorted())
   }
 }
