@@ -77,6 +77,8 @@ struct MergeTests {
   @Test func aReleasedJobKeepsItsNameItsEditsAndItsDefaults() {
     var cluster = ImportTarget()
     cluster.jobs = [Self.released]
+    // The upgrade has given it this key.
+    cluster.jobs[0].stopOnError = false
     cluster.jobs[0].command = "fixed"
     cluster.jobs[0].placement?.required = "host = db2"
     let fields = [

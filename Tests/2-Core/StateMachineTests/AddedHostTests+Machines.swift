@@ -237,7 +237,8 @@ extension AddedHostTests {
 
   @Test(
     arguments: [
-      (12, .unspecified, "OUT_OF_RETRIES"), (12, .repeat, nil), (13, .unspecified, nil),
+      (12, .unspecified, "OUT_OF_RETRIES"), (12, .repeat, nil), (13, .repeat, nil),
+      (13, .unspecified, "ATTEMPT_LOST"),
       (13, .fail, "ATTEMPT_LOST"),
     ] as [(UInt32, RetryPolicy.OnLost, String?)])
   mutating func onLostDecidesAboutAnInterruptedLauncher(

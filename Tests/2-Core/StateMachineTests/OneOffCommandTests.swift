@@ -55,7 +55,10 @@ import Units
     case .isCancelled: node.send(.cancelExecution, CancelExecutionRequest(execution: made.id))
     case .losesItsWorker:
       #expect(node.startAll().count == 1)
-      for session in sessions { node.declareLost(session) }
+      for session in sessions {
+        let loss = SessionLostCommand(session: session, term: node.term, overdue: .hours(1))
+        node.propose(.sessionLost, loss.encoded())
+      }
       for _ in 0..<4 { node.tick(after: .seconds(10)) }
     case .findsNoHost: node.tick(after: StateMachine.oneOffStartLimit)
     }

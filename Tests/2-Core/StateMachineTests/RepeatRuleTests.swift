@@ -48,7 +48,8 @@ import Units
     (bench.edition, bench.hanging, bench.failing) = (edition, ["change"], ["other"])
     try bench.define("sub", Self.migration)
     try bench.define(
-      "f", (how.isNested ? ["x=sub"] : Self.migration) + ["other retries=1 retry-delay=1m"])
+      "f", (how.isNested ? ["x=sub"] : Self.migration) + ["other retries=1 retry-delay=1m"]
+    ) { $0.steps[0].needsNothing = edition != nil }
     let id = try bench.start()
     try bench.run()
     if how.isCancelled { bench.node.cancel(id) } else { bench.node.tick(after: .minutes(2)) }

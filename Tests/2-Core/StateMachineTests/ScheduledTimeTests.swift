@@ -22,7 +22,8 @@ import Units
     case .coalesced, .debounced:
       node.listen(
         way == .coalesced
-          ? #""coalesce":true"# : #""deduplication":{"conflict":"debounce","window":"1s"}"#)
+          ? #""coalesce":true"#
+          : #""deduplication":{"conflict":"debounce","window":"1s","key":"all"}"#)
       try node.changeVM()
     case .consumed:
       node.singleTryJobs("on")

@@ -21,8 +21,10 @@ extension SingleNode {
     _ name: String, _ steps: KeyValuePairs<String, [String]>,
     _ change: (inout Job) -> Void = { _ in }
   ) -> CommandOutcome {
-    job(name) {
+    let hasOrder = machine.version.follows(.listedOrder)
+    return job(name) {
       ($0.handler, $0.steps) = ("", steps.map { FlowStep(name: $0.key, needs: $0.value) })
+      if hasOrder, $0.steps.count > 1, !$0.steps.statesNeeds { $0.steps[0].needsNothing = true }
       change(&$0)
     }
   }

@@ -188,7 +188,11 @@ import Units
     node.stepJob("f", ["a"]) { $0.placement = Placement(required: "role = web") }
     let table: [(Target, String, String)] = [
       (Target(mode: .all, wavePercent: 30), "", "a@h1 a@h2 | a@h3 a@h4"),
-      (Target(mode: .all, wavePercent: 50, canary: 1), "a@h2", "a@h1 | a@h2 a@h3 | a@h4"),
+      (Target(mode: .all, wavePercent: 50, canary: 1), "a@h2", "a@h1 | a@h2 a@h3"),
+      (
+        Target(mode: .all, stopAfter: 2, wavePercent: 50, canary: 1), "a@h2",
+        "a@h1 | a@h2 a@h3 | a@h4"
+      ),
       (Target(mode: .all, canary: 1), "", "a@h1 | a@h2 a@h3 a@h4"),
       (Target(mode: .all, wave: 1, canary: 2), "a@h2", "a@h1 a@h2"),
     ]

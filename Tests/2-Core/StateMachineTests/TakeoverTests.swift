@@ -249,7 +249,9 @@ extension SingleNode {
     trait: String, given: (Bool, Bool)
   ) throws {
     let (hasEnded, hasRetry) = given
-    var run = try Launched(trait) { $0.retry = RetryPolicy(retries: hasRetry ? 1 : 0) }
+    var run = try Launched(trait) {
+      $0.retry = RetryPolicy(retries: hasRetry ? 1 : 0, onLost: .repeat)
+    }
     if hasEnded { run.failToStop(run.grant.session) }
     try run.lose()
     run.failToStop(run.other)

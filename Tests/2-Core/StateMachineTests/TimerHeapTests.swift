@@ -46,7 +46,8 @@ import Units
     let count = 6_000
     let due = node.clock + .seconds(60)
     for number in 0..<count {
-      let schedule = Schedule(name: "s\(number)", job: "one", timing: .atTime(due))
+      var schedule = Schedule(name: "s\(number)", job: "one", timing: .atTime(due))
+      schedule.overlap = .allow
       node.send(
         .createSchedule, CreateScheduleRequest(schedule: schedule), after: .microseconds(100))
     }

@@ -91,7 +91,7 @@ import Units
   mutating func unorderedWritersMustAgree(
     steps: [String], second: String, end: String, values: String
   ) throws {
-    try bench.define("f", ["users", "orders"] + steps)
+    try bench.define("f", ["users", "orders needs=none"] + steps)
     bench.outputs = ["users": "file=users", "orders": "file=\(second)", "third": "file=third"]
     let id = try bench.start()
     try bench.run()

@@ -171,7 +171,9 @@ extension Simulation {
 
   private func updateRunJob() {
     let job = drawRunJob(random.runs.pick(RunJobs.standalone) ?? "")
-    let fields = ["target", "child_policy", "approval", "deduplication", "retry"]
+    let fields = [
+      "target", "child_policy", "approval", "deduplication", "retry", "timeouts", "config",
+    ]
     let mask =
       [job.steps.isEmpty ? "command" : "steps"] + fields
       + (runsVersion.follows(.editions) ? ["edition"] : [])

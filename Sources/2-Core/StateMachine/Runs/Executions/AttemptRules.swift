@@ -70,10 +70,11 @@ struct AttemptRules {
 
   /// Nobody has promised that a command without retries is safe to repeat. Because no other attempt could
   /// replace it, it is not killed when its worker loses contact.
-  fileprivate mutating func protectCommand(isCleanup: Bool) {
+  /// - Parameter reboots: whether the loss of contact is expected, and begins the wait for the host.
+  fileprivate mutating func protectCommand(isCleanup: Bool, reboots: Bool) {
     guard attempts == 1 else { return }
     if onLost == .unspecified, !isCleanup { onLost = .fail }
-    if failsOnLost { statedOutage = statedOutage ?? Self.outageOfSingleAttempt }
+    if failsOnLost, !reboots { statedOutage = statedOutage ?? Self.outageOfSingleAttempt }
   }
 }
 
@@ -84,7 +85,9 @@ extension StateMachine {
     if jobs[version: own].definition.policy.runsCommands, version.follows(.commandsStartOnce),
       !mutations.contains(.repeatsCommands)
     {
-      rules.protectCommand(isCleanup: flow(cleanedUpBy: executions[slot].options.flow) != nil)
+      rules.protectCommand(
+        isCleanup: flow(cleanedUpBy: executions[slot].options.flow) != nil,
+        reboots: executions[slot].reboot != nil)
     }
     return rules
   }
