@@ -67,6 +67,5 @@ class Once(NodeCase):
         process = Path("/proc", witness.read_text().strip())
         self.node.kill()
         eventually("the end of the session", lambda: not process.exists())
-        self.node.start()
-        self.node.wait_until("the leader", lambda: self.ctl("status", status=None).returncode == 0)
+        self.cluster.start()
         self.assertEqual(self.finish(), ("COMPLETED", "", 1))
