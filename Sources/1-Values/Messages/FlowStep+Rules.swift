@@ -68,19 +68,25 @@ extension [FlowStep] {
   /// Whether any step says what it waits for. Otherwise the steps run in the listed order.
   public var statesNeeds: Bool { contains { !$0.needs.isEmpty || $0.needsNothing } }
 
-  /// The steps, each of which needs all that are listed before it. A failure step covers the whole run,
-  /// so it follows the last ordinary step wherever it is listed.
+  /// The steps, each of which needs all that are listed before it. A failure step also covers the
+  /// ordinary steps below it, but must precede the next step that always runs, which may release a lock.
   public var inListedOrder: [FlowStep] {
-    let end = lastIndex { !$0.isCleanup } ?? 0
-    func isDeferred(_ index: Int) -> Bool { index < end && self[index].when == .failure }
-    let order =
-      indices.filter { $0 <= end && !isDeferred($0) }
-      + indices.filter { $0 > end || isDeferred($0) }
+    var (order, deferred) = ([Int](), [Int]())
+    for (index, step) in enumerated() {
+      if step.when == .always { (order, deferred) = (order + deferred, []) }
+      if step.when == .failure { deferred.append(index) } else { order.append(index) }
+    }
+    order += deferred
     var steps = self
     for (position, index) in order.enumerated() {
       steps[index].needs = order[..<position].map { self[$0].name }
     }
     return steps.withListNeeds
+  }
+
+  /// Whether a step that is not the first starts at once, although it does not say so.
+  public var hasUnstatedStarts: Bool {
+    statesNeeds && filter(\.waitsForNothing).dropFirst().contains { !$0.needsNothing }
   }
 
   /// The steps with their implicit dependencies added to `needs`.

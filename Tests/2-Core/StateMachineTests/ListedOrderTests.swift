@@ -37,6 +37,14 @@ import Units
       "failed"
     ),
     (["a", "undo when=failure undoes=a", "b"], "", "a b", "completed"),
+    (
+      ["a", "undo when=failure undoes=a", "x when=always undoes=none", "b"], "a", "a undo x",
+      "failed"
+    ),
+    (
+      ["a", "undo when=failure undoes=a", "x when=always undoes=none", "b"], "", "a x b",
+      "completed"
+    ),
     (["a", "undo when=failure undoes=a", "b"], "b", "a b undo", "failed"),
     (["a", "x when=always undoes=none", "y when=failure undoes=none"], "a", "a x y", "failed"),
     (["a", "y when=failure undoes=none", "x when=always undoes=none"], "", "a x", "completed"),

@@ -48,6 +48,12 @@ class Defaults(NodeCase):
             self.ctl("job", "update", "flags", flag)
             self.assertEqual(self.ended(self.execute("flags"))["state"], state)
 
+    def test_an_edit_cannot_end_the_listed_order_by_accident(self):
+        self.ctl("job", "create", "etl", "--step", "a -- true", "--step", "b -- true")
+        edit = "job", "update", "etl", "--set-step", "c:b -- true"
+        self.assertIn("would start 'a', 'b' at once", self.ctl(*edit, status=65).stderr)
+        self.assertEqual(self.ctl(*edit, "--set-step", "b needs=none -- true").stderr, "")
+
     def test_items_stay_on_the_runs_host_unless_the_step_spreads_them(self):
         for name in "a", "b":
             self.worker(name, "--label", f"host={name}")

@@ -385,11 +385,12 @@ class Requests(Case):
         retry, lost = ("--retries=1", "--retry-delay=10ms"), ("LOST", "INTERRUPTED")
         cases = [
             (("--on-lost=fail",), "FAILED", [lost]),
-            (("--lost-limit=2",), "FAILED", [lost] * 2),
+            ((), "FAILED", [lost]),
+            (("--on-lost=repeat", "--lost-limit=2"), "FAILED", [lost] * 2),
             ((*retry, "--on-lost=fail"), "FAILED", [lost]),
             # A job can list the exit code of curl.
             ((*retry, "--final-exit-code=52"), "FAILED", [lost]),
-            ((*retry, "--success-exit-code=52"), "COMPLETED", [("COMPLETED", None)]),
+            (("--success-exit-code=52",), "FAILED", [lost]),
         ]
         for flags, state, expected in cases:
             with self.subTest(flags):
@@ -403,7 +404,7 @@ class Requests(Case):
         self.assertEqual(Run(f"POST {web.url}/hang", *HTTP, *flags).end("FAILED")["attempt"], 1)
 
     def test_dropped_request_is_repeated_without_a_retry(self):
-        run = Run(f"POST {web.url}/drop", *HTTP)
+        run = Run(f"POST {web.url}/drop", *HTTP, "--on-lost=repeat")
         run.until("the second attempt", lambda found: found.get("attempt", 0) > 1)
         cluster.ctl("execution", "cancel", run.id, statuses=None)
         run.until("the end", lambda found: "endTime" in found)

@@ -3,15 +3,15 @@ internal import Notifications
 internal import StateMachine
 internal import Units
 
-/// Rejects the values that cannot work: recipients whom the cluster cannot reach, and commands with
-/// Windows line ends. A value passes if the stored job already has it, so that such a job can still be
-/// edited.
+/// Rejects the values that cannot work: recipients whom the cluster cannot reach, commands with Windows
+/// line ends, and edits that end a flow's listed order by accident. A value passes if the stored job
+/// already has it, so that such a job can still be edited.
 enum UnusableValues {
   typealias Check = IgnoredFields.Check
 
   /// A quick test that excludes most jobs.
   static func mayApply(to job: Job) -> Bool {
-    job.notify?.to.isEmpty == false || !job.windowsCommands.isEmpty
+    job.notify?.to.isEmpty == false || !job.windowsCommands.isEmpty || job.steps.hasUnstatedStarts
   }
 
   /// Returns a check that runs `other` first.
@@ -81,6 +81,17 @@ enum UnusableValues {
   private static func problem(of job: Job, named name: String, _ machine: borrowing StateMachine)
     -> (field: String, why: String)?
   {
+    if job.steps.hasUnstatedStarts, let stored = machine.writtenJob(name), stored.runsInOrder,
+      stored.steps.count > 1
+    {
+      let names = job.steps.filter(\.waitsForNothing).prefix(5).map { "'\($0.name.prefix(80))'" }
+      let why = """
+        the steps run in the listed order only while none has needs, so this edit would start \
+        \(names.joined(separator: ", ")) at once: give each step its needs, or confirm the start with \
+        needs: [] (needs=none in --step)
+        """
+      return ("steps", why)
+    }
     // Only a job with a problem is compared with the stored one, because rendering that is expensive.
     func problem(since stored: Job?) -> (String, String)? {
       let old = stored?.windowsCommands.map(\.text) ?? []

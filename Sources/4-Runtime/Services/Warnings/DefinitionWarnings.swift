@@ -26,15 +26,12 @@ struct DefinitionWarnings {
 
   /// One `needs` ends the listed order for all steps, which is easy to overlook.
   private static func parallelStarts(of job: Job) -> [Finding] {
-    let first = job.steps.filter(\.waitsForNothing)
-    guard job.steps.statesNeeds, first.dropFirst().contains(where: { !$0.needsNothing }) else {
-      return []
-    }
+    guard job.steps.hasUnstatedStarts else { return [] }
     let text = """
       they start at once, because only a flow without any needs runs in the listed order: give each \
       step its needs, or confirm the start with needs: []
       """
-    return [Finding("needs", first, text)]
+    return [Finding("needs", job.steps.filter(\.waitsForNothing), text)]
   }
 
   /// One kind of problem, and the steps that have it.

@@ -57,8 +57,9 @@ extension JobFinding {
   ]
 
   private static func set(_ key: String, _ value: JSON, step: String = "") -> JobFinding {
-    let effect =
-      key == "needs" && value == .array([]) ? "the steps run in the listed order" : effects[key]
+    let order =
+      "the steps run in the listed order (0.6.0 does not store it, so it stays listed here)"
+    let effect = key == "needs" && value == .array([]) ? order : effects[key]
     let text = "without this, " + (effect ?? "the job behaves differently")
     return JobFinding(kind: .set, key: key, step: step, value: value, text: text)
   }

@@ -48,7 +48,10 @@ extension Job {
         text[writer].starts(with: "jobs".utf8) && text[writer].dropFirst(4).first ?? 0 <= 0x20
         || writer.contains { text[$0..<writer.upperBound].starts(with: "PIPESTATUS".utf8) }
       if readsShell { continue }
-      insertions += [(writer.lowerBound, Job.beforeWriter), (writer.upperBound, " ) )")]
+      let (before, after) =
+        Job.feedsTest(writer, among: writers, in: text)
+        ? ("{ ( ", " ) || :; }") : (Job.beforeWriter, " ) )")
+      insertions += [(writer.lowerBound, before), (writer.upperBound, after)]
     }
     var (result, index) = ([UInt8](), 0)
     for insertion in insertions.sorted(by: { $0.index < $1.index }) {
@@ -56,6 +59,25 @@ extension Job {
       index = insertion.index
     }
     return String(decoding: result + text[index...], as: UTF8.self)
+  }
+
+  /// Whether the writer's pipeline ends in a grep that prints nothing. Such a pipeline asks a question,
+  /// and a writer's exit code, such as that of diff, would turn a match into the opposite answer.
+  private static func feedsTest(_ writer: Range<Int>, among writers: [Range<Int>], in text: [UInt8])
+    -> Bool
+  {
+    var rest = text[writer.upperBound...].drop(while: " \t\n\\|&".utf8.contains)
+    while let next = writers.first(where: { $0.lowerBound == rest.startIndex }) {
+      rest = text[next.upperBound...].drop(while: " \t\n\\|&".utf8.contains)
+    }
+    let words = rest.prefix { !";\n&`".utf8.contains($0) }
+      .split(whereSeparator: " \t>)".utf8.contains).map { String(decoding: $0, as: UTF8.self) }
+    guard let program = words.first, ["grep", "egrep", "fgrep"].contains(program) else {
+      return false
+    }
+    let options = words.dropFirst().prefix { $0.hasPrefix("-") }
+    return words.contains("/dev/null")
+      || options.contains { $0 == "--quiet" || !$0.hasPrefix("--") && $0.contains("q") }
   }
 
   private func quoted(_ text: String) -> String {
