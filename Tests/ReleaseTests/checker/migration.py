@@ -12,7 +12,7 @@ Record = dict[str, Any]
 STOPS, MOVES, NO_SSH = {"stop_on_error": False}, {"may_move": True}, {"ssh_hosts": False}
 SPREAD, UNDOES_ALL = {"spread": True}, {"undoes_all": True}
 KEYS: dict[str, dict[str, Record]] = {
-    "features": {"release": MOVES, "patch": NO_SSH},
+    "features": {"release": MOVES, "patch": NO_SSH, "reveal": STOPS},
     "runs": {
         "greet": STOPS,
         "compress": MOVES | STOPS,
@@ -21,6 +21,7 @@ KEYS: dict[str, dict[str, Record]] = {
     },
     "flows": {"load": MOVES | STOPS, "nightly": MOVES},
     "editions": {"plain": MOVES | STOPS},
+    "watching": {"db1-echo": STOPS, "db1-echo_2": STOPS},
 }
 # The keys that its steps gain. Every step but a cleanup step also gets `repeat_on_change: false`.
 STEP_KEYS: dict[str, dict[str, dict[str, Record]]] = {
