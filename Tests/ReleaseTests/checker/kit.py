@@ -181,5 +181,20 @@ def ended(one: str, state: str = "COMPLETED") -> Any:
     return found
 
 
+def abandoned(flow: str) -> Any:
+    """Ends a run whose command was killed with its worker. Without retries, it must not start again."""
+
+    def has_ended() -> bool:
+        for node in api.pages(executions.GetFlow, "nodes", execution=flow, depth=8):
+            if node.execution.id and "worker_lost_time" in execution(node.execution.id):
+                executions.AbandonExecution(execution=node.execution.id)
+        return "end_time" in execution(flow)
+
+    until(has_ended, f"the killed run {flow} ends")
+    found = ended(flow, "FAILED")
+    same(found["failed_part"]["end_reason"], "ATTEMPT_LOST")
+    return found
+
+
 def result(one: str) -> Any:
     return json.loads(ended(one)["result"])

@@ -16,7 +16,7 @@ KEYS: dict[str, dict[str, Record]] = {
     "runs": {
         "greet": STOPS,
         "compress": MOVES | STOPS,
-        "restart": MOVES | STOPS | NO_SSH,
+        "restart": MOVES | NO_SSH,
         "release": MOVES,
     },
     "flows": {"load": MOVES | STOPS, "nightly": MOVES},
@@ -28,12 +28,20 @@ STEP_KEYS: dict[str, dict[str, dict[str, Record]]] = {
     "features": {"release": {"build": SPREAD, "ship": SPREAD}},
     "runs": {
         "compress": {"pack": SPREAD, "diagnose": UNDOES_ALL, "tidy": UNDOES_ALL},
+        "restart": {"start": STOPS},
         "release": {"ship": SPREAD},
     },
     "flows": {"nightly": {"backup": SPREAD}},
 }
 JOB_SWITCHES = "stop_on_error", "may_move", "ssh_hosts", "include_parts", "await_work"
-STEP_SWITCHES = "spread", "share_workspace", "repeat_on_change", "undoes_all"
+STEP_SWITCHES = (
+    "stop_on_error",
+    "needs_nothing",
+    "spread",
+    "share_workspace",
+    "repeat_on_change",
+    "undoes_all",
+)
 REMOVED = (
     "inherit_values",
     "strict_outputs",

@@ -62,7 +62,6 @@ jobs:
 
   - <<: *common
     name: restart
-    stopOnError: false
     mayMove: true
     sshHosts: false
     placement: {required: role = web}
@@ -73,6 +72,7 @@ jobs:
     steps:
       - {name: drain, repeatOnChange: false, on: host = web1, command: env | grep -v =/}
       - name: start
+        stopOnError: false
         repeatOnChange: false
         needs: [drain]
         command: |

@@ -8,7 +8,7 @@ import json
 from typing import Any
 
 from api import plain
-from kit import FILES, KIT, api, ctl, ended, execution, executions, result, start_worker
+from kit import FILES, KIT, abandoned, api, ctl, ended, execution, executions, result, start_worker
 from records import Tables, jobs, listed
 from scenario import begin, check_copies, run, steps
 from verdict import same, until
@@ -95,29 +95,30 @@ def tables() -> Tables:
 
 
 begin(prepare, create, tables)
-# The runs' host, web1, returns only after the items have continued without it.
-start_worker("web2", "--label", "role=etl")
-
-
-@check_copies("a killed item with `spread` continues on another host")
-def _(copy: str, _made: Any) -> None:
-    users, orders = (ended(one["id"]) for one in items(copy))
-    same([one["outcome"] for one in users["attempts"]], ["COMPLETED"])
-    same(
-        (orders["attempts"][0]["outcome"], orders["attempts"][-1]["outcome"]), ("LOST", "COMPLETED")
-    )
-
-
 start_worker("web1", "--label", "role=etl")
 
 
-@check_copies("the killed flow finishes on its own host, with its inputs and cleanup steps")
-def _(_copy: str, made: Any) -> None:
-    ended(made["killed"])
-    found = steps(made["killed"])
-    same(result(found["report"].execution.id), "web1 users:eu:2:web1 orders:eu:2:web2")
+@check_copies("a killed item does not start again, and its flow runs its cleanup steps")
+def _(copy: str, made: Any) -> None:
+    found = steps(abandoned(made["killed"])["id"])
+    outcomes = [[attempt["outcome"] for attempt in one["attempts"]] for one in items(copy)]
+    same(outcomes, [["COMPLETED"], ["LOST"]])
+    ended(found["rollback"].execution.id)
+    same(result(found["tidy"].execution.id), "FAILED")
+
+
+@check_copies("the requeue of the killed flow finishes with its inputs and cleanup steps")
+def _(copy: str, made: Any) -> None:
+    ctl(f"job apply -f - --owner kit-{copy}", definitions(copy).replace("orders 1", "no table"))
+    flow = ended(ctl(f"execution requeue {made['killed']} --yes -o name"))["id"]
+    ctl(f"job apply -f - --owner kit-{copy}", definitions(copy))
+    found = steps(flow)
+    same(result(found["report"].execution.id), "web1 users:eu:2:web1 orders:eu:2:web1")
     same(result(found["tidy"].execution.id), "COMPLETED")
     same([name for name, one in found.items() if one.skipped], ["rollback"])
+
+
+start_worker("web2", "--label", "role=etl")
 
 
 @check_copies(

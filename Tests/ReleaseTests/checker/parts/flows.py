@@ -3,7 +3,18 @@
 from typing import Any
 
 from api import plain
-from kit import FILES, api, ctl, ended, execution, executions, rejection, result, start_worker
+from kit import (
+    FILES,
+    abandoned,
+    api,
+    ctl,
+    ended,
+    execution,
+    executions,
+    rejection,
+    result,
+    start_worker,
+)
 from records import Tables, jobs, listed, schedules
 from scenario import begin, check_copies, run, steps
 from verdict import check, covers, same, until
@@ -139,13 +150,17 @@ def _(_copy: str, made: Any) -> None:
     assert verify(flow)["fetch"].kept, "the step 'fetch' was repeated"
 
 
-@check_copies("a flow that was killed finishes with its outputs, conditions and workspace")
+@check_copies("a killed flow fails, and its requeue has its outputs, conditions and workspace")
 def _(_copy: str, made: Any) -> None:
-    found = verify(made["killed"])
+    killed = abandoned(made["killed"])["id"]
     same(sorted(made["finished"]), ["fetch"])
-    covers(finished_steps(made["killed"]), made["finished"])
-    outcomes = [one["outcome"] for one in execution(found["copy"].execution.id)["attempts"]]
-    same((outcomes[0], outcomes[-1]), ("LOST", "COMPLETED"))
+    covers(finished_steps(killed), made["finished"])
+    attempts = execution(steps(killed)["copy"].execution.id)["attempts"]
+    same([one["outcome"] for one in attempts], ["LOST"])
+    ctl("job apply -f - --owner kit", DEFINITIONS.replace("true 1", "never"))
+    flow = ctl(f"execution requeue {killed} --yes -o name")
+    ctl("job apply -f - --owner kit", DEFINITIONS)
+    assert verify(flow)["fetch"].kept, "the step 'fetch' was repeated"
 
 
 @check("the flow's file applies again without drift, and a new run completes")

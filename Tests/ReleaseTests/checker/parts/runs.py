@@ -14,6 +14,7 @@ from kit import (
     FILES,
     IS_WRITING,
     KIT,
+    abandoned,
     api,
     console,
     ctl,
@@ -439,26 +440,34 @@ def _() -> None:
 
 
 def resumed(flow: Any) -> Any:
-    """The parts of a run that was killed. Those that had completed have not run again."""
-    ended(flow["id"])
+    """The parts of a run that was killed. None has run again, and only the killed one has failed."""
+    abandoned(flow["id"])
     found = parts(flow["id"])
     covers({one["id"]: one["end_time"] for one in found}, flow["done"])
-    same({one["state"] for one in found}, {"COMPLETED"})
+    (lost,) = (one for one in found if one["state"] != "COMPLETED")
+    same([attempt["outcome"] for attempt in lost["attempts"]], ["LOST"])
     return found
+
+
+def requeued(flow: Any) -> Any:
+    words = f'execution requeue {flow["id"]} --payload \'{{"hang": "none"}}\' --yes -o name'
+    return ended(ctl(words))
 
 
 @check("a flow that was killed in a fan-out goes on, and its always step runs last")
 def _() -> None:
     for flow in made["flows"]:
         found = resumed(flow)
-        same([one["step"] for one in found], ["find", "pack", "pack", "pack", "sum", "tidy"])
-        same([attempt["outcome"] for attempt in found[2]["attempts"]], ["LOST", "COMPLETED"])
+        same([one["step"] for one in found], ["find", "pack", "pack", "pack", "diagnose", "tidy"])
+        same(found[2]["state"], "FAILED")
 
 
 @check("steps get the variables of their flow, their item and their needs")
 def _() -> None:
     for flow in made["flows"]:
-        find, first, _, third, total, _ = resumed(flow)
+        _, first, _, third, _, _ = resumed(flow)
+        again = requeued(flow)
+        find, _, _, _, total, _ = parts(again["id"])
         covers(
             variables(first),
             {"CARILLON_ITEM": "a.log", "CARILLON_ITEM_JSON": '"a.log"', "hang": "b.log"},
@@ -474,12 +483,12 @@ def _() -> None:
             variables(total),
             {
                 "CARILLON_STEP": "sum",
-                "CARILLON_PARENT": flow["id"],
+                "CARILLON_PARENT": again["id"],
                 "CARILLON_JOB": "compress",
                 "CARILLON_EXECUTION": total["id"],
                 "CARILLON_HOST": total["worker_host"],
                 "CARILLON_ITEM": None,
-                "hang": "b.log",
+                "hang": "none",
                 "status": "0",
                 "MODE": "0755",
             },
@@ -508,13 +517,15 @@ def _() -> None:
     )
 
 
-@check("a host-by-host run that was killed in its second wave goes on")
+@check("a host-by-host run that was killed in its second wave goes on after a requeue")
 def _() -> None:
     found = resumed(made["restart"])
     same(
         [(one["step"], variables(one)["CARILLON_HOST"]) for one in found],
         [("drain", "web1"), ("start", "web1"), ("drain", "web2"), ("start", "web2")],
     )
+    last = parts(requeued(made["restart"])["id"])[-1]
+    same((last["step"], last["worker_host"], last["state"]), ("start", "web2", "COMPLETED"))
 
 
 @check("a one-off command runs on its hosts, and reports a failure")
