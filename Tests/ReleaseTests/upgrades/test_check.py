@@ -198,7 +198,10 @@ class Check(unittest.TestCase):
 
     def test_the_settings_change_as_announced(self) -> None:
         codes = [finding["code"] for finding in self.backup["cluster"]]
-        self.assertEqual(codes, ["SSH_HOSTS", "IDEMPOTENCY_KEYS", "SCHEDULED_DEAD_LETTERS"])
+        defaults = ["STARTS_ONCE", "BACKGROUND_PROCESSES", "DROPPED_RESULTS", "OVERLAP"]
+        self.assertEqual(
+            codes, ["SSH_HOSTS", "IDEMPOTENCY_KEYS", "SCHEDULED_DEAD_LETTERS", *defaults]
+        )
         [settings] = self.cluster.objects("settings")
         values = int(settings["idempotencyKeys"]), int(settings["scheduledDeadLetters"])
         self.assertEqual(values, (64_000_000, 1_000_000))
