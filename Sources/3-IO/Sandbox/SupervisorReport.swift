@@ -184,7 +184,7 @@ public struct HandlerExit: Hashable, Sendable {
   public var droppedEvents: UInt64
   /// The number of processes that were killed after the handler itself had ended.
   public var survivorsKilled: UInt32
-  /// Those of them that were still in the handler's session. The others had detached themselves.
+  /// The killed processes that were still in the handler's session, and so fail the attempt.
   public var cutOff: ProcessList
   /// The processes that keep running (`HandlerStart.keepsBackground`).
   public var kept: ProcessList
