@@ -5,6 +5,10 @@ public struct ShellSyntax {
   public private(set) var hasPipeline = false
   /// The byte ranges of the commands that are followed by `|`. One range may contain others.
   public private(set) var writers: [Range<Int>] = []
+  public private(set) var hasBackgroundCommand = false
+  /// Where each `cd` ends that begins a top-level statement such as `cd a && b`, without any `||`.
+  /// `set -e` ignores its failure, so the later statements would run in the wrong directory.
+  public private(set) var uncheckedDirectoryChanges: [Int] = []
 
   private struct Unrecognized: Error {}
   private typealias HereDocument = (marker: [UInt8], isQuoted: Bool, ignoresTabs: Bool)
@@ -19,7 +23,8 @@ public struct ShellSyntax {
     text = Array(command.utf8)[...]
     let hasBar = text.contains(UInt8(ascii: "|"))
     guard (try? list(until: [""])) == nil else { return }
-    (hasSeveralStatements, hasPipeline, writers) = (true, hasBar, [])
+    (hasSeveralStatements, hasPipeline) = (true, hasBar)
+    (writers, uncheckedDirectoryChanges) = ([], [])
   }
 
   /// Reads commands up to one of the `ends`, and returns it. The empty string is the end of the text.
@@ -29,16 +34,25 @@ public struct ShellSyntax {
     defer { depth -= 1 }
     // `command` is the part of the current command that has been read. A statement is an AND-OR list.
     var (command, allowsKeyword, statements, isInStatement) = (Range<Int>?.none, true, 0, false)
-    var runsText = false
+    var (runsText, changesDirectory, directoryChange) = (false, false, Int?.none)
+    var isNegated = false
+    func endStatement() {
+      if let directoryChange { uncheckedDirectoryChanges.append(directoryChange) }
+      (changesDirectory, directoryChange) = (false, nil)
+    }
     while true {
       skipBlanks()
       let (start, isFirst) = (text.startIndex, command == nil)
       var word = text.isEmpty ? "" : take(";;&", ";;", ";&") != nil ? ";;" : take(")")
       if let word {
         guard ends.contains(word) else { throw Unrecognized() }
+        endStatement()
         return word
       } else if let sign = take("&&", "||", "|&", "|") {
         guard let left = command else { throw Unrecognized() }
+        if sign == "||" { directoryChange = nil }
+        if sign == "&&", changesDirectory { directoryChange = left.upperBound }
+        changesDirectory = false
         if sign == "&&" || sign == "||" {
           hasSeveralStatements = hasSeveralStatements || hasPipeline
         } else {
@@ -47,7 +61,11 @@ public struct ShellSyntax {
         }
         (command, allowsKeyword) = (nil, true)
         continue
-      } else if !text.starts(with: "&>".utf8), take(";", "&") != nil || takeLineEnd() {
+      } else if !text.starts(with: "&>".utf8),
+        let end = take(";", "&") ?? (takeLineEnd() ? "\n" : nil)
+      {
+        hasBackgroundCommand = hasBackgroundCommand || end == "&"
+        if !isFirst { endStatement() }
         (isInStatement, command, allowsKeyword) = (isInStatement && isFirst, nil, true)
         continue
       } else if take("<(", ">(") != nil {
@@ -71,7 +89,7 @@ public struct ShellSyntax {
       if allowsKeyword, let word {
         if ends.contains(word) { return word }
         if ["then", "elif", "else", "do", "!"].contains(word) {
-          command = nil
+          (command, isNegated) = (nil, word == "!")
           continue
         }
         allowsKeyword = try compound(word)
@@ -82,7 +100,11 @@ public struct ShellSyntax {
         hasPipeline = hasPipeline || word?.utf8.contains(UInt8(ascii: "|")) == true
       }
       command = (command?.lowerBound ?? start)..<text.startIndex
-      if !isInStatement { (statements, isInStatement) = (statements + 1, true) }
+      if !isInStatement {
+        (statements, isInStatement) = (statements + 1, true)
+        changesDirectory = depth == 1 && word == "cd" && !isNegated
+      }
+      isNegated = false
       if statements > 1 { hasSeveralStatements = true }
     }
   }
@@ -260,5 +282,12 @@ public struct ShellSyntax {
   private mutating func descend() throws(Unrecognized) {
     depth += 1
     if depth > 40 { throw Unrecognized() }
+  }
+}
+
+extension String {
+  /// A final CR is what `"$(cat FILE)"` leaves of the last line end.
+  public var hasWindowsLineEnds: Bool {
+    utf8.last == 13 || zip(utf8, utf8.dropFirst()).contains { $0 == 13 && $1 == 10 }
   }
 }

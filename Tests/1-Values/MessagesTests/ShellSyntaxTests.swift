@@ -45,6 +45,23 @@ import Testing
     #expect(ShellSyntax(command).hasSeveralStatements == expected)
   }
 
+  /// `»` marks the end of each such `cd`.
+  @Test(arguments: [
+    "cd a» && b; c", "a\ncd \"$b\" 2>c» &&\n d | e && f\ncd g»&& h", "cd a && b || c; d",
+    "cd a || b && c; d", "cd a; b && c", "! cd a && b; c", "a && cd b && c; d", "cd a | b && c",
+    "if cd a && b; then c; fi", "f() { cd a && b; }; f", "(cd a && b) || c", "cdx a && b; c",
+  ])
+  func findsTheChangesOfDirectoryThatNothingChecks(marked: String) {
+    let parts = marked.split(separator: "»").map(String.init)
+    let expected = parts.indices.dropLast().map { parts[...$0].joined().utf8.count }
+    #expect(ShellSyntax(parts.joined()).uncheckedDirectoryChanges == expected)
+  }
+
+  @Test(arguments: [("a &", true), ("(a & b)", true), ("a && b 2>&1 &>c |& d '&'", false)])
+  func findsBackgroundCommands(command: String, expected: Bool) {
+    #expect(ShellSyntax(command).hasBackgroundCommand == expected)
+  }
+
   @Test(arguments: [
     "a | b '", "a | b )", "if a | b", "| a", "coproc a | b", #"a | b "${x:-'}""#, #"`a \$b | c`"#,
     String(repeating: "$( ", count: 20_000) + "a | b",

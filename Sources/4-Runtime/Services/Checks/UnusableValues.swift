@@ -4,8 +4,8 @@ internal import StateMachine
 internal import Units
 
 /// Rejects the values that cannot work: recipients whom the cluster cannot reach, commands with Windows
-/// line ends, and edits that end a flow's listed order by accident. A value passes if the stored job
-/// already has it, so that such a job can still be edited.
+/// line ends, edits that end a flow's listed order by accident, and single runs in the past. A value
+/// passes if the stored job already has it, so that such a job can still be edited.
 enum UnusableValues {
   typealias Check = IgnoredFields.Check
 
@@ -56,6 +56,25 @@ enum UnusableValues {
       return .field("manifest" + pointer, .fieldInvalid, why)
     }
     return nil
+  }
+
+  /// Returns a check that runs `other` first.
+  static func check(
+    schedules: [Schedule], now: Instant, after other: Check? = nil, at path: (Int) -> String
+  ) -> Check? {
+    let past = schedules.enumerated().compactMap { index, schedule -> (String, Instant, String)? in
+      guard case .atTime(let time) = schedule.timing, time <= now else { return nil }
+      let name = schedule.job.isEmpty ? schedule.name : "\(schedule.job)/\(schedule.name)"
+      return (schedule.id.isEmpty ? name : schedule.id, time, path(index) + ".at_time")
+    }
+    guard !past.isEmpty else { return other }
+    return { machine in
+      if let failure = other?(machine) { return failure }
+      return past.first { name, time, _ in machine.schedule(named: name)?.once != time }.map {
+        let why = "\($1) is in the past, so the job would never run: check the time and its zone"
+        return .field($2, .fieldInvalid, why)
+      }
+    }
   }
 
   static func check(_ request: RunCommandRequest) throws(Failure) {
@@ -135,12 +154,5 @@ extension Job {
       found.append(("steps[\(index)].command", step.command))
     }
     return found
-  }
-}
-
-extension String {
-  /// A final CR is what `"$(cat FILE)"` leaves of the last line end.
-  fileprivate var hasWindowsLineEnds: Bool {
-    utf8.last == 13 || zip(utf8, utf8.dropFirst()).contains { $0 == 13 && $1 == 10 }
   }
 }

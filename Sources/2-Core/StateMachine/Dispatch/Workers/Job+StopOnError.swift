@@ -21,9 +21,9 @@ extension Job {
   var commandThatStopsOnError: String {
     let syntax = ShellSyntax(command)
     guard syntax.hasPipeline else {
-      return (syntax.hasSeveralStatements ? "set -e; " : "") + command
+      return syntax.hasSeveralStatements ? "set -e; " + rewritten(syntax) : command
     }
-    let script = "set -eo pipefail; " + toleratingSIGPIPE(in: syntax.writers)
+    let script = "set -eo pipefail; " + rewritten(syntax)
     let name = shell.isEmpty ? "/bin/sh" : shell
     guard ["sh", "ash", "dash"].contains(name.split(separator: "/").last) else { return script }
     let problem = """
@@ -39,9 +39,13 @@ extension Job {
       """
   }
 
-  private func toleratingSIGPIPE(in writers: [Range<Int>]) -> String {
-    let text = Array(command.utf8)
-    var insertions: [(index: Int, text: String)] = []
+  /// The command, changed so that it stops at a failed `cd` and tolerates SIGPIPE.
+  private func rewritten(_ syntax: ShellSyntax) -> String {
+    let (text, writers) = (Array(command.utf8), syntax.writers)
+    // `$-` lacks the `e` after a `set +e`.
+    var insertions = syntax.uncheckedDirectoryChanges.map {
+      (index: $0, text: " || case $- in (*e*) exit;; (*) false;; esac")
+    }
     for writer in writers {
       // These read a state of the shell that a subshell lacks.
       let readsShell =
@@ -72,10 +76,12 @@ extension Job {
     }
     let words = rest.prefix { !";\n&`".utf8.contains($0) }
       .split(whereSeparator: " \t>)".utf8.contains).map { String(decoding: $0, as: UTF8.self) }
-    guard let program = words.first, ["grep", "egrep", "fgrep"].contains(program) else {
-      return false
+    // A path, variables or a wrapper such as sudo can precede the program.
+    let program = words.firstIndex {
+      $0.hasSuffix("grep") || $0.split(separator: "/").last == "rg"
     }
-    let options = words.dropFirst().prefix { $0.hasPrefix("-") }
+    guard let program else { return false }
+    let options = words[(program + 1)...].prefix { $0.hasPrefix("-") }
     return words.contains("/dev/null")
       || options.contains { $0 == "--quiet" || !$0.hasPrefix("--") && $0.contains("q") }
   }
