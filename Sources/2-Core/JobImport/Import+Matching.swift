@@ -42,7 +42,7 @@ extension Import {
     name(matcher.open, avoiding: stored, reserved)
     warnOfCopies(matcher.open, own: own, foreign: foreign)
     if moved.count < count { warnOfMovedJobs(moved) }
-    warnOfFoldersThatRunTwice(
+    skipFoldersThatRunTwice(
       beside: (own + moved).map(\.job).filter { $0.disabled == nil && $0.command.contains("cron.") }
     )
   }

@@ -274,7 +274,14 @@ class CrontabTests(NodeCase):
                 ["a@example.org"],
             ),
         )
-        self.assertIn("run twice", str(load(etc / "crontab", "--format", "system")["warnings"]))
+        whole = "import", "crontab", etc / "crontab", "--format", "system", "--on", "host=db1"
+        self.assertIn("would run twice", self.ctl(*whole, status=65).stderr)
+        self.ctl("job", "disable", "db1-daily-rotate")
+        self.ctl(*whole)
+        (etc / "cron.daily/rotate").rename(etc / "cron.daily/new")
+        scripts = "import", "crontab", etc / "cron.daily", "--on", "host=db1"
+        self.assertIn("would run twice", self.ctl(*scripts, status=65).stderr)
+        self.assertEqual(len(self.jobs()), 2)
 
     def test_a_set_can_be_left_to_cron_for_good_and_names_its_recipients(self):
         write(self.folder, {"tab": "@daily a\n"})

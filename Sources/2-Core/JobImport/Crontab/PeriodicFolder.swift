@@ -83,24 +83,25 @@ extension Import {
       """)
   }
 
-  /// Warns if a directory's scripts are separate jobs and another job also runs the whole
-  /// directory.
-  mutating func warnOfFoldersThatRunTwice(beside others: [Job]) {
-    let own = jobs.map(\.job).filter { $0.command.contains("cron.") }
-    for folder in PeriodicFolder.allCases
-    where own.contains(where: { $0.command.contains(folder.name) }) {
-      let all = own + others
-      guard let whole = all.first(where: { folder.isRun(by: $0.command) }),
-        all.contains(where: {
-          $0.command.contains("/\(folder.name)/") && !folder.isRun(by: $0.command)
-        })
-      else { continue }
-      warn(
-        """
-        the scripts in \(folder.name) will run twice, because they are separate jobs and job \
-        \(whole.name) also runs the whole directory; disable that job with 'clusterctl job \
-        disable \(whole.name)'
-        """)
+  /// Skips the new jobs with which a directory's scripts would run twice: as separate jobs, and in a job
+  /// that runs the whole directory.
+  mutating func skipFoldersThatRunTwice(beside others: [Job]) {
+    for folder in PeriodicFolder.allCases {
+      let isWhole = { (job: Job) in folder.isRun(by: job.command) }
+      let isScript = { (job: Job) in job.command.contains("/\(folder.name)/") && !isWhole(job) }
+      for (isNew, isOther) in [(isWhole, isScript), (isScript, isWhole)] {
+        let repeats = { (one: ImportedJob) in one.match == nil && isNew(one.job) }
+        guard jobs.contains(where: repeats),
+          let other = (jobs.filter { $0.match?.disabled == nil }.map(\.job) + others)
+            .first(where: isOther)
+        else { continue }
+        let reason = """
+          scripts of \(folder.name) would run twice, because job \(other.name) runs them too; \
+          import either the directory or the line that runs it, and disable the other's jobs
+          """
+        for one in jobs.filter(repeats) { skip(one.place, reason) }
+        jobs.removeAll(where: repeats)
+      }
     }
   }
 }

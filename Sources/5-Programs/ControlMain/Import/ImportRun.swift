@@ -19,18 +19,10 @@ struct ImportRun {
   func finish(_ read: Import, switchOff: String) async throws {
     var report = ImportReport(result: read, isDryRun: flags.dryRun)
     if flags.noNotify { report.result.removeRecipients() }
-    if read.skippedCount > 0, !flags.partial || read.jobs.isEmpty {
-      report.result.assignNames()
-      if flags.dryRun { report.show(as: global.outputFormat) } else { Terminal.warn(read.warnings) }
-      throw Problem(
-        """
-        nothing was changed because \(read.skippedCount) of the lines or timers cannot be \
-        imported
-        """,
-        hint: flags.prune || read.jobs.isEmpty
-          ? "the warnings above give the reasons"
-          : "fix them, or add --partial to import only the others; the warnings above give the reasons",
-        status: .data)
+    if read.skippedCount > 0 {
+      var named = report
+      named.result.assignNames()
+      try requireAllLines(named)
     }
     var context = ""
     if flags.out == nil, let cluster = try await connect(&report) {
@@ -44,6 +36,7 @@ struct ImportRun {
       await cluster.close()
     } else {
       report.result.assignNames()
+      try requireAllLines(report)
       await advise(&report, on: nil)
       if let out = flags.out, !flags.dryRun {
         report.changes = read.jobs.map { _ in .written }
@@ -63,6 +56,18 @@ struct ImportRun {
       }
     }
     report.show(as: global.outputFormat)
+  }
+
+  private func requireAllLines(_ report: ImportReport) throws(Problem) {
+    let read = report.result
+    guard read.skippedCount > 0, !flags.partial || read.jobs.isEmpty else { return }
+    if flags.dryRun { report.show(as: global.outputFormat) } else { Terminal.warn(read.warnings) }
+    throw Problem(
+      "nothing was changed because \(read.skippedCount) of the lines or timers cannot be imported",
+      hint: flags.prune || read.jobs.isEmpty
+        ? "the warnings above give the reasons"
+        : "fix them, or add --partial to import only the others; the warnings above give the reasons",
+      status: .data)
   }
 
   /// Standard output gets only the crontab, so that it can be redirected to a file.
@@ -120,6 +125,7 @@ struct ImportRun {
     options.overwrites = flags.overwrite
     let applier = ImportApplier(cluster: cluster)
     let plan = try await applier.plan(&report, options, prunes: flags.prune)
+    try requireAllLines(report)
     if flags.dryRun {
       if flags.prune { report.deleted = plan.gone.map(\.name).sorted() }
     } else {
