@@ -38,9 +38,14 @@ class Definitions(NodeCase):
             self.assertIn("1 unchanged", self.ctl("job", "apply", "-f", "-", stdin=text).stdout)
 
         self.ctl("job", "update", "f", "--wave", "2", "--wave-percent", "5", status=64)
-        windows = self.ctl("job", "update", "f", "--set-step", "up:drain -- a\r\nb", status=65)
+        for partial in "up:drain -- a", "up allow-failure -- a":
+            lossy = self.ctl("job", "update", "f", "--set-step", partial, status=64).stderr
+            self.assertIn("would remove settings of 'up:drain allow-failure'", lossy)
+        step = "up:drain allow-failure -- a\r\nb"
+        windows = self.ctl("job", "update", "f", "--set-step", step, status=65)
         self.assertIn("Windows (CRLF) line ends", windows.stderr)
         changes = ["--set-step", "up:drain -- a\nb", "--unset-step", "back", "--wave", "0"]
+        changes += ["--unset-step", "up"]
         warned = self.ctl("job", "update", "f", *changes, "--stop-after", "1").stderr
         self.assertRegex(warned, "stop_after has no effect")
         self.assertEqual([one["name"] for one in self.job("f")["steps"]], ["drain", "up", "each"])

@@ -249,7 +249,10 @@ struct JobUpdate: ClusterCommand {
   var unsetEnv: [String] = []
   @Option(
     help: ArgumentHelp(
-      "Replace the step of this name or add it, written as for --step. Can be repeated.",
+      """
+      Replace the step of this name or add it, written as for --step. To drop some of its settings, \
+      also give --unset-step. Can be repeated.
+      """,
       valueName: "step"))
   var setStep: [String] = []
   @Option(

@@ -1,4 +1,5 @@
 internal import Messages
+internal import Units
 
 /// Reads the steps that flags define, and shows them in `job get`.
 enum StepFlags {
@@ -41,7 +42,8 @@ enum StepFlags {
     return step
   }
 
-  /// Returns the steps after the changes of `--set-step` and `--unset-step`.
+  /// Returns the steps after the changes of `--set-step` and `--unset-step`. A step that both flags name
+  /// keeps its position, and may lose settings.
   static func steps(_ steps: [FlowStep], setting texts: [String], unsetting names: [String]) throws
     -> [FlowStep]
   {
@@ -50,15 +52,40 @@ enum StepFlags {
         "--unset-step: the job has no step '\(Table.cut(unknown, to: 80))'",
         hint: "run 'clusterctl job get' to see the job's steps", status: .missing)
     }
-    var steps = steps.filter { !names.contains($0.name) }
-    for new in try Self.steps(texts, for: "--set-step", beside: steps) {
+    let changed = try Self.steps(
+      texts, for: "--set-step", beside: steps.filter { !names.contains($0.name) })
+    var steps = steps.filter { old in
+      !names.contains(old.name) || changed.contains { $0.name == old.name }
+    }
+    for new in changed {
       if let index = steps.firstIndex(where: { $0.name == new.name }) {
+        if !names.contains(new.name) { try requireSettings(of: steps[index], in: new) }
         steps[index] = new
       } else {
         steps.append(new)
       }
     }
     return steps
+  }
+
+  /// Somebody who only means to change a command must not lose its step's order, host or retries.
+  private static func requireSettings(of old: FlowStep, in new: FlowStep) throws(Problem) {
+    func settings(_ step: FlowStep) -> Set<String> {
+      var step = step
+      (step.job, step.command, step.needsNothing) = (
+        "", "", step.needsNothing || !step.needs.isEmpty
+      )
+      step.needs = []
+      let entries = step.environment + step.inputs + step.launcherOptions
+      return Set(WireView(step.encoded()).map { "\($0.number)" } + entries.map { "=" + $0.key })
+    }
+    guard !settings(old).isSubset(of: settings(new)) else { return }
+    var head = old
+    head.command = ""
+    throw Problem(
+      "--set-step replaces the whole step, and would remove settings of '\(head.text)'",
+      hint: "to keep them, repeat them; to remove them, add --unset-step \(old.name)",
+      status: .usage)
   }
 
   /// Returns one line for each step, as `--step` takes it, with its command indented below.
