@@ -90,7 +90,9 @@ struct JobWrites {
       if let position = positions[schedule.job] { found.add(warnings, about: position) }
     }
     var converted = Converted(kind: .applyJobs, body: body, checksHandlers: !jobs.isEmpty)
-    converted.ignoredFields = check(jobs: jobs) { "jobs[\($0)]" }
+    converted.ignoredFields = UnusableValues.check(
+      schedules: request.schedules, now: Node.wallClock, after: check(jobs: jobs) { "jobs[\($0)]" }
+    ) { "schedules[\($0)]" }
     guard !found.isEmpty else { return converted }
     converted.warnings = AnswerWarnings(ApplyJobsResponse.self) { [found] answer in
       found.forEach(below: answer.items.count) { answer.items[$0].after?.codedWarnings.append($1) }

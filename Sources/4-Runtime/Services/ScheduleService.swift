@@ -73,7 +73,8 @@ struct ScheduleService {
           answer.warnings += answer.definitionWarnings(now: now)
         }
         return ServiceContext.ConvertedRequest(
-          kind: .createSchedule, body: body, warnings: warnings)
+          kind: .createSchedule, body: body, warnings: warnings,
+          ignoredFields: Self.checkTime(of: request.schedule))
       }
     }
   }
@@ -104,10 +105,21 @@ struct ScheduleService {
       context.handle(call, method, .updateSchedule) { (body, _) throws(Failure) in
         let request = try UpdateScheduleRequest(decoding: body)
         try checks.schedule(request.schedule, at: "schedule")
+        let mask = request.updateMask
         return ServiceContext.ConvertedRequest(
           kind: .updateSchedule, body: body, warnings: request.warnings,
-          ignoredFields: IgnoredFields.check(request))
+          ignoredFields: Self.checkTime(
+            of: mask.isEmpty || mask.contains("at_time") ? request.schedule : nil,
+            after: IgnoredFields.check(request)))
       }
+    }
+  }
+
+  private static func checkTime(of schedule: Schedule?, after other: IgnoredFields.Check? = nil)
+    -> IgnoredFields.Check?
+  {
+    let all = schedule.map { [$0] } ?? []
+    return UnusableValues.check(schedules: all, now: Node.wallClock, after: other) { _ in "schedule"
     }
   }
 }

@@ -356,6 +356,10 @@ class Fields(unittest.TestCase):
             ("stop_after is unsafe", {"job": w.job, "target": everywhere | {"stop_after": 1}}),
             ("no host is named 'typo1'", {"job": w.job, "target": everywhere, "placement": typo}),
         ]
+        cases += [
+            ("excludes no host", {"job": w.job, "placement": {"required": selector}})
+            for selector in ("host != typo", "NOT group.typo = true", "NOT (a = b OR host = typo)")
+        ]
         calls = [(method, *case) for case in cases for method in ("Enqueue", "ExecuteJob")]
         calls += [
             ("EnqueueBatch", error, {"requests": [{"job": w.job}, one]}) for error, one in cases
@@ -473,9 +477,24 @@ class Fields(unittest.TestCase):
         )
         return done.stdout, done.stderr
 
+    def test_a_single_run_in_the_past_is_rejected_unless_it_is_stored(self):
+        job = World(self.api).job
+        past = {"job": job, "name": "a", "at_time": in_days(-1)}
+        stored = past | {"at_time": time.strftime("%FT%TZ", time.gmtime(time.time() + 3))}
+        made = self.api("CreateSchedule", schedule=stored)
+        for method, request in [
+            ("CreateSchedule", {"schedule": past | {"name": "b"}}),
+            ("UpdateSchedule", {"schedule": past}),
+            ("ApplyJobs", {"jobs": [{"name": job, "command": "true"}], "schedules": [past]}),
+        ]:
+            with self.subTest(method), self.assertRaisesRegex(Refused, "would never run"):
+                self.api(method, **request)
+        time.sleep(3)
+        for name in {}, {"id": made.id}, {"job": "", "name": f"{job}/a"}:
+            self.api("UpdateSchedule", schedule=stored | name)
+
     def test_past_times_and_idle_limits_of_a_schedule_warn(self):
         for fields, expected in [
-            ({"at_time": in_days(-1)}, ["at_time"]),
             ({"at_time": in_days(2)}, []),
             ({"end_time": in_days(-1)}, ["end_time"]),
             ({"buffer_limit": 5}, ["buffer_limit"]),

@@ -12,10 +12,6 @@ extension Schedule {
       mask.isEmpty || paths.contains(where: mask.contains)
     }
     var found: [String] = []
-    if isWritten("at_time"), case .atTime(let time) = timing, time <= now {
-      found.append(
-        "at_time \(time) is in the past, so the schedule will not fire: use a later time")
-    }
     if isWritten("end_time"), let endTime, endTime != .epoch, endTime <= now {
       found.append(
         "end_time \(endTime) is in the past, so the schedule will not fire: use a later time")

@@ -201,7 +201,7 @@ schedules.CreateSchedule(
     }
 )
 schedules.CreateSchedule(
-    schedule={"name": "was-once", "job": "fires", "at_time": {"seconds": int(time.time()) + 1}}
+    schedule={"name": "was-once", "job": "fires", "at_time": {"seconds": int(time.time()) + 3}}
 )
 
 # Executions in every state that stays.

@@ -42,6 +42,18 @@ public struct LabelSelector: Sendable {
     }.map(\.text)
   }
 
+  /// The terms that keep hosts out, such as `host != a` and `NOT group.db = true`.
+  var exclusions: [Filter.Term] {
+    func terms(in expression: Filter.Expression, isNegated: Bool) -> [Filter.Term] {
+      switch expression {
+      case .term(let term): isNegated != (term.isNegated != (term.op == .notEqual)) ? [term] : []
+      case .not(let inner): terms(in: inner, isNegated: !isNegated)
+      case .all(let parts), .any(let parts): parts.flatMap { terms(in: $0, isNegated: isNegated) }
+      }
+    }
+    return terms(in: filter.expression, isNegated: false)
+  }
+
   /// The keys of the labels that the selector tests.
   var keys: [String] { filter.terms.map(\.field) }
 

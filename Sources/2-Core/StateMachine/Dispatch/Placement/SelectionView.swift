@@ -78,16 +78,19 @@ extension StateMachine {
     return []
   }
 
+  func anyHostHas(label key: String) -> Bool {
+    hosts.added.all.contains { !$0.definition.labels.value(of: key).isEmpty }
+      || sessions.sessions.contains { !$0.labels.value(of: key).isEmpty }
+  }
+
   /// An exclusion of a renamed or misspelt group would silently exclude nothing.
   func groupWarnings(_ kinds: [ReadyIndex.KindName]) -> [Warning] {
     guard version.follows(.namedOmissions) else { return [] }
     let keys = kinds.flatMap { $0.requirements?.selectors.flatMap(\.keys) ?? [] }
-    return Set(keys.filter { $0.hasPrefix("group.") }).sorted().filter { key in
-      !hosts.added.all.contains { !$0.definition.labels.value(of: key).isEmpty }
-        && !sessions.sessions.contains { !$0.labels.value(of: key).isEmpty }
-    }.map {
-      let text = "no host has the label '\($0)', so that term neither selects nor excludes a host"
-      return Warning(code: .hostsDiffer, message: text)
-    }
+    return Set(keys.filter { $0.hasPrefix("group.") }).sorted().filter { !anyHostHas(label: $0) }
+      .map {
+        let text = "no host has the label '\($0)', so that term neither selects nor excludes a host"
+        return Warning(code: .hostsDiffer, message: text)
+      }
   }
 }

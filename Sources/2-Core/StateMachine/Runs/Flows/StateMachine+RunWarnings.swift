@@ -29,11 +29,25 @@ extension StateMachine {
     return unknownHost(in: request.placement, for: target)
   }
 
-  /// A run on several hosts would leave out a misspelt host of its list, and still complete.
+  /// A run would leave out a misspelt host of its list and still complete, or reach the hosts that a
+  /// misspelt exclusion is meant to spare.
   public func unknownHost(in placement: Placement?, for target: Target?) -> FieldWithoutEffect? {
-    guard target?.mode == .all,
-      let hosts = try? LabelSelector(placement?.required ?? "", "")?.namedHosts,
-      hosts.count > 1, let name = hosts.first(where: { !knows(host: $0) })
+    guard let selector = try? LabelSelector(placement?.required ?? "", "") else { return nil }
+    for term in selector.exclusions {
+      let isHost = term.field == SessionState.hostKey && [.equal, .notEqual].contains(term.op)
+      guard
+        isHost
+          ? !term.text.contains("*") && !knows(host: term.text)
+          : term.field.hasPrefix("group.") && !anyHostHas(label: term.field)
+      else { continue }
+      let why = """
+        '\((isHost ? term.text : term.field).withoutNUL)' excludes no host, so the run could reach \
+        those that it should spare; correct the name, or remove the term (see 'clusterctl host list')
+        """
+      return FieldWithoutEffect("placement.required", why, isHarmful: true)
+    }
+    let hosts = selector.namedHosts
+    guard target?.mode == .all, hosts.count > 1, let name = hosts.first(where: { !knows(host: $0) })
     else { return nil }
     let why = """
       no host is named '\(name.withoutNUL)', so the run would complete without it; correct the name, or \
