@@ -281,7 +281,7 @@ add(
     module(
       "ControlMain",
       [
-        "APISchema", "Control", "Files", "Functions", "JSONSchema", "JobImport", "Messages",
+        "APISchema", "Control", "Cron", "Files", "Functions", "JSONSchema", "JobImport", "Messages",
         "Recovery", "Sandbox", "StateMachine", "Units", "Worker", arguments,
       ]),
     program(

@@ -148,12 +148,13 @@ import Units
       ({ $0.workers = [Worker(name: "w", softwareVersion: "0.4.0")] }, ["OLD_WORKERS"], true),
       ({ $0.workers = [Worker(name: "w", softwareVersion: "0.6.0")] }, [], false),
       ({ $0.modules = [disabled] }, ["UNREAD_MODULES"], true),
-      ({ $0.jobs["a"] = Self.task() }, ["DJANGO_OPTIONS", "DROPPED_RESULTS"], true),
+      ({ $0.jobs["a"] = Self.task() }, ["DJANGO_OPTIONS", "DROPPED_RESULTS", "OPERATORS"], true),
       ({ $0.hasSSHHosts = true }, ["SSH_HOSTS"], false),
       ({ $0.settings.idempotencyKeys = 8_000_000 }, ["IDEMPOTENCY_KEYS"], false),
       ({ $0.settings.scheduledDeadLetters = 1_000_000 }, ["SCHEDULED_DEAD_LETTERS"], false),
       (
-        { $0.jobs["a"] = idle }, ["FIELDS_WITHOUT_EFFECT", "STARTS_ONCE", "BACKGROUND_PROCESSES"],
+        { $0.jobs["a"] = idle },
+        ["FIELDS_WITHOUT_EFFECT", "STARTS_ONCE", "BACKGROUND_PROCESSES", "OPERATORS"],
         false
       ),
     ]
@@ -172,6 +173,13 @@ import Units
       ({ $0.command = "dump | gzip" }, ["PIPELINES"] + plain),
       ({ $0.command = "stop; dump | gzip" }, plain),
       ({ ($0.command, $0.stopOnError) = ("a; b", true) }, ["STATEMENTS"] + plain),
+      ({ $0.command = "cd a && b\nc" }, ["FAILED_CD"] + plain),
+      ({ $0.command = "a &" }, plain + ["BACKGROUND_COMMANDS"]),
+      ({ $0.command = "a\r" }, plain + ["WINDOWS_LINE_ENDS"]),
+      ({ $0.owner = "git" }, plain + ["FOLDED_COMMANDS"]),
+      ({ $0.enabled = false }, plain + ["DISABLED_JOBS"]),
+      ({ $0.secrets = [SecretReference(name: "s")] }, plain + ["DROPPED_RESULTS", "SECRET_BYTES"]),
+      ({ ($0.command, $0.handler) = ("", "h.py") }, ["UNCALLED_FUNCTIONS", "DROPPED_RESULTS"]),
       ({ ($0.command, $0.handler) = ("", "h") }, ["DROPPED_RESULTS"]),
       ({ $0.target = Target(mode: .all, wave: 1) }, plain + ["WAVES"]),
       ({ $0.target = Target(mode: .all, wave: 1, stopAfter: 2) }, plain),
@@ -185,8 +193,13 @@ import Units
       var job = Job(name: "a", command: "true", edition: 2027)
       change(&job)
       let found = ChangedDefault.findings(Self.input([job]))
-      #expect(found.map(\.code) == codes)
+      #expect(found.map(\.code) == codes + ["OPERATORS"])
       #expect(found.allSatisfy { $0.subjects == ($0.needsAction ? ["a"] : []) })
+    }
+    for (cron, isAmbiguous) in [("0 0 ? * 6", true), ("0 0 ? * FRI", false), ("0 0 * * 6", false)] {
+      let input = Self.input([Self.task()]) { $0.schedules["a"] = [Schedule(timing: .cron(cron))] }
+      #expect(
+        ChangedDefault.findings(input).contains { $0.code == "AMBIGUOUS_WEEKDAYS" } == isAmbiguous)
     }
   }
 

@@ -1,3 +1,4 @@
+internal import Cron
 internal import Messages
 internal import StateMachine
 
@@ -41,6 +42,15 @@ struct ChangedDefault {
         }
       },
       ChangedDefault(
+        code: "FAILED_CD",
+        text: "These jobs will stop if the cd in a line such as 'cd DIRECTORY && PROGRAM' fails."
+      ) {
+        $0.commands.contains {
+          $0.stopOnError != false && $0.hasSeveralStatements
+            && !ShellSyntax($0.command).uncheckedDirectoryChanges.isEmpty
+        }
+      },
+      ChangedDefault(
         code: "STARTS_ONCE", needsAction: false,
         text: """
           A command without retries will start at most once. If its attempt is lost, it becomes a dead \
@@ -68,6 +78,24 @@ struct ChangedDefault {
           keepBackground.
           """
       ) { $0.commands.contains { $0.isCommand && !$0.keepBackground && !$0.waitForBackground } },
+      ChangedDefault(
+        code: "BACKGROUND_COMMANDS",
+        text: "These jobs start a command with '&', so check that they wait for it."
+      ) {
+        $0.commands.contains {
+          $0.runsInShell && !$0.keepBackground && !$0.waitForBackground
+            && ShellSyntax($0.command).hasBackgroundCommand
+        }
+      },
+      ChangedDefault(
+        code: "UNCALLED_FUNCTIONS", needsAction: false,
+        text: """
+          A script that only defines a function will fail instead of doing nothing. Name the function \
+          in its handler, as in sync.py#run.
+          """
+      ) { job in
+        [".py", ".js", ".mjs", ".cjs", ".ts"].contains(where: job.new.handler.hasSuffix)
+      },
       ChangedDefault(
         code: "DROPPED_RESULTS", needsAction: false,
         text: """
@@ -123,9 +151,59 @@ struct ChangedDefault {
       ) { $0.new.notify?.to.isEmpty == false },
       ChangedDefault(
         code: "IMPORTS", needsAction: false,
-        text:
-          "An import will need --on, and will fail instead of skipping a line that it cannot import."
+        text: """
+          An import will need --on, and will fail instead of skipping a line that it cannot import, or \
+          a protection of a timer that Carillon cannot enforce.
+          """
       ) { $0.source == .imported },
+      ChangedDefault(
+        code: "WINDOWS_LINE_ENDS",
+        text: """
+          These jobs have commands with Windows line ends. They keep them, but a changed command will be \
+          rejected until you convert its line ends.
+          """
+      ) { $0.commands.contains { $0.launcher != "http" && $0.command.hasWindowsLineEnds } },
+      ChangedDefault(
+        code: "AMBIGUOUS_WEEKDAYS",
+        text: """
+          These jobs have a cron expression with '?' and numbered days of the week. It keeps its \
+          meaning, but a new one will be rejected, so name the days, as in FRI.
+          """
+      ) { job in
+        job.schedules.contains {
+          guard case .cron(let text) = $0.timing else { return false }
+          return (try? CronExpression(parsing: text))?.ambiguousDays != nil
+        }
+      },
+      ChangedDefault(
+        code: "FOLDED_COMMANDS", needsAction: false,
+        text: """
+          A YAML file will be rejected if YAML joins the lines of a command, or cuts it at ' #'. Run \
+          this release's 'clusterctl job apply --dry-run' or 'module apply --dry-run' to find them.
+          """
+      ) {
+        $0.source.replacesJobs && $0.source != .unknown && $0.commands.contains(where: \.isCommand)
+      },
+      ChangedDefault(
+        code: "DISABLED_JOBS", needsAction: false,
+        text: """
+          A disabled job or schedule will stay disabled if you replace it without 'enabled: true'.
+          """
+      ) { $0.old.enabled == false || $0.schedules.contains { $0.enabled == false } },
+      ChangedDefault(
+        code: "SECRET_BYTES", needsAction: false,
+        text: """
+          'secret set' will remove a byte order mark and the final line ends from a value of one line, \
+          unless you pass --exact. Stored secrets are kept.
+          """
+      ) { !$0.new.allSecrets.isEmpty },
+      ChangedDefault(
+        code: "OPERATORS", needsAction: false,
+        text: """
+          Every alert will be an error in the leader's log. 'doctor' will fail unless 'clusterctl \
+          notification setup' has been run with --operators or --no-operators.
+          """
+      ) { _ in true },
     ]
   }
 }
