@@ -14,7 +14,7 @@ public enum UncalledFunction {
     name(file: file, source: source).map {
       """
       \(file) runs as a script and never calls its function: set "handler": "\(file)#\($0)", or call \
-      the function at the end of the file
+      the function at the end of the file. If the script works without that function, delete it
       """
     }
   }

@@ -34,7 +34,10 @@ extension YAMLNode {
     case .joinedLines:
       return YAMLError(
         "YAML joins the lines of this command into one", at: position,
-        hint: "write 'command: |' to keep the lines, or 'command: >' to join them")
+        hint: """
+          write 'command: |' to keep the lines, or 'command: >' to join them. If a program has folded a \
+          long line, raise its line width
+          """)
     case .cutByComment:
       return YAMLError(
         "YAML ends this command before ' #', which starts a comment", at: position,

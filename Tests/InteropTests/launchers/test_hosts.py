@@ -67,7 +67,7 @@ class AddedHosts(unittest.TestCase):
         self.assertRegex(error, "host 'closed'.*Connection refused")
         ctl("host", "forget", "closed")
 
-        rollout = "--on", "role=web", "--target", "all", "--wave", "1"
+        rollout = "--on", "role=web", "--target", "all", "--wave", "1", "--on-lost", "repeat"
         ctl("job", "create", "restart", *rollout, "--command", RESTART)
         run = ctl("job", "run", "restart", "-o", "name").strip()
         first.wait_until("web2 begins", lambda: TRACE.exists() and "web2" in TRACE.read_text(), 60)

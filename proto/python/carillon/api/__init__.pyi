@@ -58,7 +58,6 @@ class Warning(_Message):
     SECRET_UNAVAILABLE: _b.int
     HANDLER_NOT_IN_BUNDLE: _b.int
     HANDLER_INVALID: _b.int
-    HANDLER_NOT_CALLED: _b.int
     HANDLER_NOT_CHECKED: _b.int
     NO_MAIL_DOMAIN: _b.int
     NOTIFICATIONS_BLOCKED: _b.int
@@ -66,7 +65,6 @@ class Warning(_Message):
     MODULE_DISABLED: _b.int
     JOB_DELETED: _b.int
     MODULE_OUT_OF_SYNC: _b.int
-    ENABLED_BY_OMISSION: _b.int
     SCHEDULE_DELETED_BY_OMISSION: _b.int
     PLACEMENT_CHANGED: _b.int
     OWNER_CHANGED: _b.int
@@ -101,7 +99,6 @@ class Warning(_Message):
     UNDONE_BY_SYNC: _b.int
     HOSTS_OMITTED: _b.int
     HOSTS_DIFFER: _b.int
-    REBOOT_NOT_EXPECTED: _b.int
     TEAM_SYNC_FAILED: _b.int
     STOP_UNDONE: _b.int
     MEMBER_MOVED: _b.int
