@@ -104,7 +104,7 @@ class AbsentHosts(NodeCase):
         self.worker("db2", "--label", "host=db2")
         pid_file = self.folder / "pid"
         command = f"[ -e {pid_file} ] || {{ echo $$ >{pid_file}; exec sleep 600; }}"
-        options = "--on", "host=db1", "--without-contact", "1h"
+        options = "--on", "host=db1", "--without-contact", "1h", "--on-lost", "repeat"
         self.ctl("job", "create", "backup", "--command", command, *options)
         execution = self.execute("backup")
         pid = int(eventually("it starts", lambda: pid_file.exists() and pid_file.read_text()))

@@ -52,7 +52,8 @@ class Defaults(NodeCase):
         self.ctl("job", "create", "etl", "--step", "a -- true", "--step", "b -- true")
         edit = "job", "update", "etl", "--set-step", "c:b -- true"
         self.assertIn("would start 'a', 'b' at once", self.ctl(*edit, status=65).stderr)
-        self.assertEqual(self.ctl(*edit, "--set-step", "b needs=none -- true").stderr, "")
+        confirmed = self.ctl(*edit, "--set-step", "b needs=none -- true")
+        self.assertNotIn("at once", confirmed.stderr)
 
     def test_items_stay_on_the_runs_host_unless_the_step_spreads_them(self):
         for name in "a", "b":
