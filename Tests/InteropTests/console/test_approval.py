@@ -5,7 +5,8 @@ from browser import ConsoleTest, overflow, photograph, violations
 
 class Approval(ConsoleTest):
     def test_an_approval_is_for_the_payload_that_the_form_has_shown(self):
-        self.site.ctl("job", "create", "wipe", "--handler", "h", "--on-duplicate", "after")
+        duplicates = "--on-duplicate", "after", "--dedup-key", "one"
+        self.site.ctl("job", "create", "wipe", "--handler", "h", *duplicates)
         self.open("/jobs/wipe/edit")
         self.main.locator("details").evaluate_all("all => all.forEach(one => one.open = true)")
         self.field("Approval by").select_option("OPERATOR")

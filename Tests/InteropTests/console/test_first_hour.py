@@ -31,16 +31,7 @@ class FirstHour(ConsoleTest):
             self.assertEqual(overflow(self.page), 0)
         self.assertEqual(violations(self.page), [])
 
-    def test_a_scheduled_flow_mails_its_failure(self):
-        self.start()
-        authority, tls = certificate(self.site.directory)
-        server = MailServer(password="open sesame", tls_context=tls)
-        self.addCleanup(server.stop)
-        self.open("/")
-        expect(self.item("To do")).to_have_count(6)
-        expect(self.main).not_to_contain_text("key file")
-        self.look("checklist")
-
+    def create_nightly(self):
         self.press("New flow…")
         self.fill({"Name": "nightly"})
         self.control("Add step").click()
@@ -55,10 +46,22 @@ class FirstHour(ConsoleTest):
         for name, value in values.items():
             self.main.locator(f"[name='{name}']").fill(value)
         self.press("Create")
-        expect(self.page.get_by_text("no mail server is configured")).to_have_count(1)
-        expect(self.main).not_to_contain_text("clusterctl")
 
-        self.press("Notification settings…")
+    def test_a_scheduled_flow_mails_its_failure(self):
+        self.start()
+        authority, tls = certificate(self.site.directory)
+        server = MailServer(password="open sesame", tls_context=tls)
+        self.addCleanup(server.stop)
+        self.open("/")
+        expect(self.item("To do")).to_have_count(6)
+        expect(self.main).not_to_contain_text("key file")
+        self.look("checklist")
+
+        self.tolerate(400)
+        self.create_nightly()
+        self.is_refused("no mail server is configured")
+        self.open("/")
+        self.press("Set up email…")
         self.unfold("Delivery")
         self.fill(
             {
@@ -72,6 +75,8 @@ class FirstHour(ConsoleTest):
         )
         self.press("Save", "Send")
         self.is_told("Test notification delivered")
+        self.open("/")
+        self.create_nightly()
         mails = eventually(
             "the failure's mail",
             lambda: [mail for mail in server.mails if "dba@example.org" in mail.recipients],

@@ -275,7 +275,7 @@ class Flows(ConsoleTest):
         sessions = [self.join(f"hv{number}") for number in range(1, 5)]
         self.site.post(f"/sessions/{sessions[3]}:close")
         flags = "--handler patch --queue fleet --retries 0 --target 2 --wave 2 --wait-for-host 1s"
-        self.site.ctl("job", "create", "patch", *flags.split())
+        self.site.ctl("job", "create", "patch", *flags.split(), "--stop-after", "10")
         self.open("/jobs/patch/edit")
         self.field("How many hosts").evaluate("(field) => field.closest('details').open = true")
         self.fill({"How many hosts": "all"})
