@@ -99,7 +99,7 @@ public struct ClientProcess: Sendable {
     let expected = versions[name] ?? 1
     let change: ClientOperation.Change =
       switch generator.below(20) {
-      case 0...1: .create(value: value())
+      case 0...1: mix.createsJobs ? .create(value: value()) : .read(.linearizable)
       case 2...5: .update(value: value(), expected: expected)
       case 6...7: .update(value: value(), expected: 0)
       case 8: .turn(on: generator.below(2) == 0)

@@ -10,6 +10,8 @@ public struct WorkloadMix: Hashable, Sendable {
 
   /// The number of jobs that definers change. Fewer jobs cause more conflicts.
   public var registers = 2
+  /// False while a migration lies ahead, which would give a job a version that no client has asked for.
+  public var createsJobs = true
   /// The number of schedules that each planner has at a time.
   public var schedules = 2
   /// The jobs that enqueuers run and that schedules start. The caller creates both.

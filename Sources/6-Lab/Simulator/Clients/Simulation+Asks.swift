@@ -196,6 +196,9 @@ extension Simulation {
 
   func act(process index: Int) {
     guard !clients.isClosing else { return }
+    clients.workload.mix.createsJobs =
+      !hasMixedBuilds && !reportsBuilds
+      || nodes.contains { $0.replicaBox?.summary.version.follows(.oneSetOfDefaults) == true }
     begin(clients.workload.next(index), .process(index))
   }
 
