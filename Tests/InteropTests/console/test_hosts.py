@@ -34,7 +34,9 @@ class Hosts(ConsoleTest):
         flags = "--with", f"host={HOST}", "--workers", NOBODY, "--no-wait"
         self.site.ctl("host", "add", "web1", *flags)
         self.addCleanup(self.site.ctl, "host", "remove", "web1")
-        self.site.post("/jobs", name="uptime", command="true", target={"mode": "ALL"})
+        self.site.post(
+            "/jobs", name="uptime", command="true", target={"mode": "ALL"}, sshHosts=False
+        )
         omission = "host 'web1' is left out: reached over SSH"
         self.open("/jobs/uptime/run")
         self.sees(omission)

@@ -101,7 +101,7 @@ class Previews(ConsoleTest):
 
     def test_a_rerun_says_that_a_lost_attempt_may_have_done_its_work(self):
         worker = self.site.add_worker("payer", "--label", "role=payer")
-        flags = "--on", "role=payer", "--on-lost", "fail", "--kill-grace", "1s"
+        flags = "--on", "role=payer", "--without-contact", "1s", "--kill-grace", "1s"
         self.site.ctl("job", "create", "pay", "--command", "sleep 60", *flags)
         self.addCleanup(self.site.ctl, "job", "delete", "pay", "--yes", "--live", "cancel")
         run = self.site.enqueue("pay", "RUNNING")
