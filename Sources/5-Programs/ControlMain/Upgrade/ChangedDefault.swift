@@ -177,10 +177,7 @@ struct ChangedDefault {
       },
       ChangedDefault(
         code: "FOLDED_COMMANDS", needsAction: false,
-        text: """
-          A YAML file will be rejected if YAML joins the lines of a command, or cuts it at ' #'. Run \
-          this release's 'clusterctl job apply --dry-run' or 'module apply --dry-run' to find them.
-          """
+        text: "A YAML file will be rejected if YAML joins a command's lines, or cuts it at ' #'."
       ) {
         $0.source.replacesJobs && $0.source != .unknown && $0.commands.contains(where: \.isCommand)
       },
@@ -199,10 +196,7 @@ struct ChangedDefault {
       ) { !$0.new.allSecrets.isEmpty },
       ChangedDefault(
         code: "OPERATORS", needsAction: false,
-        text: """
-          Every alert will be an error in the leader's log. 'doctor' will fail unless 'clusterctl \
-          notification setup' has been run with --operators or --no-operators.
-          """
+        text: "'doctor' will fail until 'notification setup' has --operators or --no-operators."
       ) { _ in true },
     ]
   }
