@@ -490,7 +490,7 @@ class Fields(unittest.TestCase):
             with self.subTest(method), self.assertRaisesRegex(Refused, "would never run"):
                 self.api(method, **request)
         time.sleep(3)
-        for name in {}, {"id": made.id}, {"job": "", "name": f"{job}/a"}:
+        for name in {}, {"id": made["id"]}, {"job": "", "name": f"{job}/a"}:
             self.api("UpdateSchedule", schedule=stored | name)
 
     def test_past_times_and_idle_limits_of_a_schedule_warn(self):

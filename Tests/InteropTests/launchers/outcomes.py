@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 
 KILLED = r"killed the background processes .*: sleep \(.*'wait'.*waitForBackground"
+MISSING = "cd.* /missing"
 SECRET = "contains the value of one of the job's secrets"
 
 
@@ -21,8 +22,8 @@ ROWS = [
     Row("echo [a]; (exit 3); echo [b]", 3, "a"),
     Row("echo [a]\n(exit 3)\necho [b]", 3, "a"),
     Row("false || echo [a]; false && true; echo [b]", None, "a b"),
-    Row("cd /missing && echo [a]; echo [b]", "exit code [12]"),
-    Row("cd / && echo [a] | cat\ncd /missing &&\n  echo [b]\necho [c]", "exit code [12]", "a"),
+    Row("cd /missing && echo [a]; echo [b]", MISSING),
+    Row("cd / && echo [a] | cat\ncd /missing &&\n  echo [b]\necho [c]", MISSING, "a"),
     Row("cd /missing && true || echo [a]; set +e; cd /missing && echo [b]; echo [c]", None, "a c"),
     Row("false; false | cat; echo [a]", None, "a", ("--no-stop-on-error",)),
     Row("#!/bin/sh\nfalse; false | cat; echo [a]", None, "a"),
@@ -40,7 +41,7 @@ ROWS = [
     Row("if yes | grep -q y; then yes [a] | head -n 1 && echo [b]; fi", None, "a b"),
     Row("if (echo x; exit 1) | cat | grep -Fq x; then echo [a]; else echo [b]; fi", None, "a"),
     Row("(echo x; exit 1) | grep x >/dev/null && echo [a]; (exit 3) | grep -q x; echo [b]", 1, "a"),
-    Row("if (echo x; exit 1) | LC_ALL=C env /bin/grep -q x; then echo [a]; fi", None, "a"),
+    Row("if (echo x; exit 1) | LC_ALL=C command grep -q x; then echo [a]; fi", None, "a"),
     Row("(echo [a]; exit 3) | grep a", 3, "a"),
     Row("while :; do echo [a]; done | head -n 1", None, "a"),
     Row("(exit 3) | yes | head -n 1; echo [a]", 3),
