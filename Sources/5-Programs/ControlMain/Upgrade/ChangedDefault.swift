@@ -53,10 +53,9 @@ struct ChangedDefault {
       ChangedDefault(
         code: "STARTS_ONCE", needsAction: false,
         text: """
-          A command without retries will start at most once. If its attempt is lost, it becomes a dead \
-          letter, and it waits an hour for a worker that does not respond. To keep repeating such a job \
-          elsewhere, set retry.onLost: repeat. A stopping node or worker will wait five minutes for its \
-          attempts.
+          A command without retries will start at most once. It waits an hour for a silent worker, and \
+          becomes a dead letter if it is lost, unless you set retry.onLost: repeat. A stopping node or \
+          worker will wait five minutes for its attempts.
           """
       ) { job in
         let (retry, steps) = (job.new.retry ?? RetryPolicy(), job.new.steps)
@@ -73,9 +72,8 @@ struct ChangedDefault {
       ChangedDefault(
         code: "BACKGROUND_PROCESSES", needsAction: false,
         text: """
-          A command will fail if its worker has to kill background processes that it has left behind. \
-          Their logs say "left running" today. End the command with 'wait', or set waitForBackground or \
-          keepBackground.
+          A command will fail if it leaves background processes behind. Its log says "left running" \
+          today. Add 'wait', waitForBackground or keepBackground.
           """
       ) { $0.commands.contains { $0.isCommand && !$0.keepBackground && !$0.waitForBackground } },
       ChangedDefault(
