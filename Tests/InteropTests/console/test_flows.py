@@ -79,7 +79,7 @@ class Flows(ConsoleTest):
         self.fill_step(3, when="Only after a failure", payload='{"why": "<b>"}')
         self.fill_step(1, environment="DB_PASSWORD=s3cr3t8", retry_delay="5s")
         self.fill_step(1, expect_reboot=True)
-        self.fill_step(2, keep_background=True)
+        self.fill_step(2, keep_background=True, needs="list")
         self.fill_step(3, undoes="list")
         graph = self.main.locator("#step-graph")
         expect(graph.locator(".step.failed")).to_contain_text("undo")
