@@ -199,6 +199,7 @@ class Check(unittest.TestCase):
     def test_the_settings_change_as_announced(self) -> None:
         codes = [finding["code"] for finding in self.backup["cluster"]]
         defaults = ["STARTS_ONCE", "BACKGROUND_PROCESSES", "DROPPED_RESULTS", "OVERLAP"]
+        defaults += ["FOLDED_COMMANDS", "OPERATORS"]
         self.assertEqual(
             codes, ["SSH_HOSTS", "IDEMPOTENCY_KEYS", "SCHEDULED_DEAD_LETTERS", *defaults]
         )
