@@ -29,6 +29,9 @@ public struct WorkerOptions: Sendable {
   public var hidden: [String] = []
   /// Whether `hidden` includes a node's private key.
   public var hidesKeys = false
+  /// Whether to decline jobs that could read `hidden` because the host cannot hide files. Has no
+  /// effect if isolation is off.
+  public var requiresHiding = false
   /// The environment variables for all jobs. Jobs inherit nothing else from the worker's
   /// environment.
   public var environment: [Label] = []
