@@ -37,7 +37,7 @@ class DockerLauncher(DockerTest):
         flags = [f"--listen={ENDPOINT}", f"--data={cls.directory}/node", f"--key-file={key}"]
         flags += ["--worker-environment=PATH,DOCKER_HOST"]
         flags += [f"--worker-launchers={REPOSITORY}/cluster/launchers"]
-        environment = {**os.environ, "DOCKER_HOST": cls.host}
+        environment = {**os.environ, "DOCKER_HOST": cls.host, "CARILLON_INSECURE": "true"}
         node = subprocess.Popen(["clusterd", "dev", *flags], env=environment, stderr=cls.log)
         cls.addClassCleanup(end, node)
         cls.cluster = Cluster("env", f"CARILLON_ENDPOINTS={ENDPOINT}", "clusterctl")

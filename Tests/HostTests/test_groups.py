@@ -95,7 +95,7 @@ class WithoutAGroupOfItsOwn(HostTest):
         group = Group(self, "terminal", delegated=True)
         shell = group.start("sleep infinity", "ann")
         node = "clusterd --name n1 --listen 127.0.0.1:7600 --data ~/node --found --workers 1"
-        group.start(node, "ann")
+        group.start(f"env CARILLON_INSECURE=true {node}", "ann")
         group.wait_for_log("leading")
         ctl = f"{AS_ANN} env HOME=/home/ann clusterctl"
         output = group.sh(

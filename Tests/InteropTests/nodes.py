@@ -37,6 +37,9 @@ CONSOLE_OFFSET, METRICS_OFFSET = 80, 90
 PORTS = range(10_000, 16_900)
 # A new cluster raises its machine version to this one a moment after its start.
 MACHINE_VERSION = 13
+# Founds clusters without certificates and access control. Earlier releases ignore this variable, but
+# would reject the flag.
+INSECURE = {"CARILLON_INSECURE": "true"}
 
 T = TypeVar("T")
 Argument = str | int | Path
@@ -148,7 +151,7 @@ class Process:
                 self._popen = subprocess.Popen(
                     [str(word) for word in (*self.command(), *arguments)],
                     cwd=self.cluster.directory,
-                    env=self.cluster.environment | self.environment,
+                    env=INSECURE | self.cluster.environment | self.environment,
                     stdin=subprocess.DEVNULL,
                     stdout=log,
                     stderr=log,
@@ -262,6 +265,9 @@ class Cluster:
     Every node gets `flags`. With `key` the nodes share a key for secrets, and with `tls` they have
     certificates in DIRECTORY/pki. The ports are free ones, unless `port` names the first.
 
+    The cluster is founded without access control, unless it is `secure`. A secure cluster has the
+    defaults of clusterd, and saves its login with DIRECTORY as HOME.
+
     `close`, the end of a `with` block and the exit of Python kill all processes. They also delete
     the directory, unless the caller has supplied it.
     """
@@ -274,6 +280,7 @@ class Cluster:
         metrics: bool = False,
         key: bool = False,
         tls: bool = False,
+        secure: bool = False,
         directory: Path | None = None,
         programs: Path = BIN,
         port: int | None = None,
@@ -291,6 +298,9 @@ class Cluster:
         open_clusters.append(self)
         # The caller's endpoints, certificates, token and settings are meant for another cluster.
         self.environment = {k: v for k, v in os.environ.items() if not k.startswith("CARILLON_")}
+        self.environment |= INSECURE
+        if secure:
+            self.environment |= {"CARILLON_INSECURE": "false", "HOME": str(self.directory)}
         self.flags = [*["--console"] * console, *["--metrics"] * metrics, *flags]
         self.authority: Path | None = None
         if key:
@@ -403,12 +413,12 @@ class Cluster:
         return worker
 
     def client_environment(self) -> dict[str, str]:
-        """Returns the variables that point a client at this cluster, and at no saved login."""
+        """Returns the variables that point a client at this cluster, and not at the user's logins."""
         own = {"HOME": str(self.directory), "XDG_CONFIG_HOME": str(self.directory)}
         own["CARILLON_ENDPOINTS"] = self.endpoints
         if self.authority:
             own["CARILLON_TLS_AUTHORITY"] = str(self.authority)
-        return self.environment | own
+        return INSECURE | self.environment | own
 
     def run(
         self,

@@ -76,7 +76,9 @@ def main(suite: str, tests: list[str]) -> None:
     if SAMPLE is not None:
         # A new node fills three log segments with zeros, which are 192 MiB at the default size.
         nodes.Node.default_environment = {"CARILLON_DISK_SEGMENT": str(9 << 20)}
-    with tempfile.TemporaryDirectory() as stubs:
+    with tempfile.TemporaryDirectory() as stubs, tempfile.TemporaryDirectory() as home:
+        # Programs that inherit this environment must neither use nor change the user's logins.
+        os.environ.update(nodes.INSECURE, HOME=home)
         try:
             if suite in ("grpc", "teams"):
                 generate_stubs(stubs)

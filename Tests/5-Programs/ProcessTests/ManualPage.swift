@@ -28,13 +28,16 @@ struct ManualPage {
   }
 
   /// Runs all blocks, which must succeed, and returns the output of each.
+  ///
+  /// - Parameter isSecure: whether new clusters get certificates and access control, as for users.
   func run(
-    in directory: String, ports: Int, within limit: Duration
+    in directory: String, ports: Int, within limit: Duration, isSecure: Bool = false
   ) async throws -> [String] {
     var script = """
       set -euo pipefail
       cd '\(directory)'
       export HOME="$PWD"
+      \(isSecure ? "unset CARILLON_INSECURE" : "")
       export PATH='\(Products.directory)':"$PATH"
       ln -s '\(Repository.path("cluster"))' cluster
       trap 'kill -9 $(jobs -p) 2>/dev/null || true' EXIT

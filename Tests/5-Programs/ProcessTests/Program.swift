@@ -15,7 +15,8 @@ final class Program: Sendable {
   private let log: String
 
   /// Starts `path` and appends its output to the file `log`. Adds `environment` to that of this
-  /// process.
+  /// process. Unless `environment` says otherwise, new clusters have no access control, and HOME is
+  /// the directory of `log`, so that the user's logins are neither used nor changed.
   init(_ path: String, _ arguments: [String], environment: [String: String] = [:], log: String)
     throws
   {
@@ -28,7 +29,10 @@ final class Program: Sendable {
     let process = Process()
     process.executableURL = URL(filePath: path)
     process.arguments = arguments
-    process.environment = ProcessInfo.processInfo.environment.merging(environment) { $1 }
+    var variables = ProcessInfo.processInfo.environment
+    variables["CARILLON_INSECURE"] = "true"
+    variables["HOME"] = URL(filePath: log).deletingLastPathComponent().path
+    process.environment = variables.merging(environment) { $1 }
     process.standardInput = FileHandle.nullDevice
     process.standardOutput = file
     process.standardError = file

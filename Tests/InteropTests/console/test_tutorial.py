@@ -8,7 +8,7 @@ import tempfile
 from types import SimpleNamespace
 
 from browser import ConsoleTest
-from nodes import BIN, ROOT, free_port
+from nodes import BIN, INSECURE, ROOT, free_port
 
 
 class Tutorial(ConsoleTest):
@@ -27,7 +27,7 @@ class Tutorial(ConsoleTest):
             subprocess.Popen(
                 ["bash", "-eu"],
                 cwd=directory,
-                env={"HOME": directory, "PATH": f"{BIN}:{os.environ['PATH']}"},
+                env={"HOME": directory, "PATH": f"{BIN}:{os.environ['PATH']}"} | INSECURE,
                 stdin=subprocess.PIPE,
                 stdout=subprocess.PIPE,
                 stderr=subprocess.STDOUT,

@@ -53,6 +53,7 @@ class Launcher:
         if "bucket" in archives:
             self.variables["WEED"] = os.environ.get("WEED") or seaweed()
         self.folder = Path(tempfile.mkdtemp(prefix="kits."))
+        self.variables["CARILLON_INSECURE"] = "true"
         self.variables["CARILLON_BIN"] = str(programs.resolve())
         self.variables["CARILLON_TEST_SCHEMA"] = str(compile_api(self.folder))
         # Between calls, grpcio would otherwise notice a new or closed connection only every five seconds.

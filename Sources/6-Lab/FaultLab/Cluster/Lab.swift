@@ -224,7 +224,8 @@ final class Lab {
       arguments.append("--found")
       isFounded = true
     }
-    var environment: [String: String] = [:]
+    // The lab issues its own certificates. Earlier releases would reject the flag `--insecure`.
+    var environment = ["CARILLON_INSECURE": "true"]
     var preloads: [String] = []
     if usesFakeClock, let library = Lab.fakeClock {
       preloads.append(library)
