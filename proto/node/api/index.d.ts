@@ -8,7 +8,7 @@ type Dashed<T> = T extends `${infer First}_${infer Rest}` ? `${First}-${Dashed<R
 /** A value of an enum, such as "BUFFER_ONE", "buffer_one" or "buffer-one". */
 export type Choice<T extends string> = T | Lowercase<T> | Dashed<Lowercase<T>>;
 export type Access_Role = "ROLE_UNSPECIFIED" | "VIEWER" | "OPERATOR" | "PUBLISHER" | "WORKER" | "ADMIN" | "ANYONE" | "RUNNER" | "BACKUP" | "SYNCER" | "APPROVER" | "REPORTER";
-export type Warning_Code = "CODE_UNSPECIFIED" | "FIELD_WITHOUT_EFFECT" | "SECRET_UNAVAILABLE" | "HANDLER_NOT_IN_BUNDLE" | "HANDLER_INVALID" | "HANDLER_NOT_CHECKED" | "NO_MAIL_DOMAIN" | "NOTIFICATIONS_BLOCKED" | "NO_WORKER" | "MODULE_DISABLED" | "JOB_DELETED" | "MODULE_OUT_OF_SYNC" | "SCHEDULE_DELETED_BY_OMISSION" | "PLACEMENT_CHANGED" | "OWNER_CHANGED" | "MORE_WARNINGS" | "SCHEDULES_NOT_RESTORED" | "CLOCK_JUMPED" | "CLUSTER_TIME_AHEAD" | "WORKER_FAILED" | "MEMBER_NOT_REPORTING" | "MEMBER_SILENT" | "MEMBER_UNREACHABLE" | "CLUSTER_HELD" | "UPGRADE_INCOMPLETE" | "STATE_DISPUTED" | "CERTIFICATE_VALIDITY" | "CERTIFICATE_FILES" | "PLAINTEXT_ALLOWED" | "SECRET_KEY_UNAVAILABLE" | "NODE_WORKER_FAILED" | "ADMIN_TOKEN_EXPIRING" | "HEARTBEAT_FAILING" | "WORKER_IDLE" | "WORKERS_SILENT" | "WORKERS_ON_ABSENT_HOSTS" | "WORKERS_DRAINING" | "IDEMPOTENCY_KEYS_HIGH" | "STEP_JOB_MISSING" | "OVERLOADED" | "NO_PROGRESS" | "MEMBER_IMPAIRED" | "SLOW_SYNCS" | "UNDONE_BY_SYNC" | "HOSTS_OMITTED" | "HOSTS_DIFFER" | "TEAM_SYNC_FAILED" | "STOP_UNDONE" | "MEMBER_MOVED" | "WORK_ORPHANED" | "RUN_IN_PROGRESS" | "RUN_OVERLAPS" | "FAILURE_OPEN" | "LATER_SUCCESS" | "SCHEDULE_VALUES_DIFFER" | "OTHER_SUCCESS" | "OUTCOME_UNKNOWN" | "CHANGED_BY_UPGRADE" | "STEPS_START_AT_ONCE";
+export type Warning_Code = "CODE_UNSPECIFIED" | "FIELD_WITHOUT_EFFECT" | "SECRET_UNAVAILABLE" | "HANDLER_NOT_IN_BUNDLE" | "HANDLER_INVALID" | "HANDLER_NOT_CHECKED" | "NO_MAIL_DOMAIN" | "NOTIFICATIONS_BLOCKED" | "NO_WORKER" | "MODULE_DISABLED" | "JOB_DELETED" | "MODULE_OUT_OF_SYNC" | "SCHEDULE_DELETED_BY_OMISSION" | "PLACEMENT_CHANGED" | "OWNER_CHANGED" | "MORE_WARNINGS" | "SCHEDULES_NOT_RESTORED" | "CLOCK_JUMPED" | "CLUSTER_TIME_AHEAD" | "WORKER_FAILED" | "MEMBER_NOT_REPORTING" | "MEMBER_SILENT" | "MEMBER_UNREACHABLE" | "CLUSTER_HELD" | "UPGRADE_INCOMPLETE" | "STATE_DISPUTED" | "CERTIFICATE_VALIDITY" | "CERTIFICATE_FILES" | "PLAINTEXT_ALLOWED" | "SECRET_KEY_UNAVAILABLE" | "NODE_WORKER_FAILED" | "ADMIN_TOKEN_EXPIRING" | "HEARTBEAT_FAILING" | "WORKER_IDLE" | "WORKERS_SILENT" | "WORKERS_ON_ABSENT_HOSTS" | "WORKERS_DRAINING" | "IDEMPOTENCY_KEYS_HIGH" | "STEP_JOB_MISSING" | "OVERLOADED" | "NO_PROGRESS" | "MEMBER_IMPAIRED" | "SLOW_SYNCS" | "UNDONE_BY_SYNC" | "HOSTS_OMITTED" | "HOSTS_DIFFER" | "TEAM_SYNC_FAILED" | "STOP_UNDONE" | "MEMBER_MOVED" | "WORK_ORPHANED" | "RUN_IN_PROGRESS" | "RUN_OVERLAPS" | "FAILURE_OPEN" | "LATER_SUCCESS" | "SCHEDULE_VALUES_DIFFER" | "OTHER_SUCCESS" | "OUTCOME_UNKNOWN" | "CHANGED_BY_UPGRADE" | "STEPS_START_AT_ONCE" | "ACCESS_CONTROL_OFF";
 export type RetryPolicy_Backoff = "BACKOFF_UNSPECIFIED" | "FIXED" | "EXPONENTIAL";
 export type RetryPolicy_OnLost = "ON_LOST_UNSPECIFIED" | "REPEAT" | "FAIL";
 export type Deduplication_Conflict = "CONFLICT_UNSPECIFIED" | "KEEP" | "REPLACE" | "AFTER" | "REFUSE" | "THROTTLE" | "DEBOUNCE";
@@ -18,6 +18,7 @@ export type NotifyPolicy_Kind = "KIND_UNSPECIFIED" | "FAILED" | "RECOVERED" | "R
 export type JobHealth_State = "STATE_UNSPECIFIED" | "HEALTHY" | "FAILING" | "OVERDUE" | "STUCK" | "STALE";
 export type JobHealth_Reason = "REASON_UNSPECIFIED" | "LAST_RUN_FAILED" | "RUNNING_TOO_LONG" | "RUNS_SKIPPED" | "WORKER_LOST" | "NO_WORKER" | "WAITING_TOO_LONG" | "PAUSED" | "NO_RECENT_SUCCESS" | "STOP_FAILED" | "SUCCESS_MISSING" | "STOPPED" | "PAUSE_IMPOSED" | "HOST_LEFT_OUT" | "WORK_SKIPPED" | "RUNS_TWICE";
 export type LogPolicy_Overflow = "OVERFLOW_UNSPECIFIED" | "TRUNCATE" | "FAIL";
+export type Machine_Kind = "KIND_UNSPECIFIED" | "NODE" | "WORKER" | "POOL";
 export type Operation_Kind = "KIND_UNSPECIFIED" | "REQUEUE" | "DISCARD" | "CANCEL" | "PURGE" | "REPRIORITIZE" | "BACKFILL" | "REPLAY";
 export type Operation_State = "STATE_UNSPECIFIED" | "RUNNING" | "SUCCEEDED" | "FAILED" | "CANCELLED" | "DRY_RUN";
 export type Schedule_Overlap = "OVERLAP_UNSPECIFIED" | "ALLOW" | "SKIP" | "BUFFER_ONE" | "BUFFER_ALL" | "CANCEL_OTHER" | "TERMINATE_OTHER";
@@ -175,8 +176,14 @@ export interface Empty {  }
 export interface EmptyInput {  }
 export interface FieldMask { paths: string[]; }
 export interface FieldMaskInput { paths?: ReadonlyArray<string>; }
-export interface Token { id: string; principal: string; expireTime?: Date; subject: string; previousExpireTime?: Date; parent: string; fixedExpiry: boolean; renewable: boolean; renewTime?: Date; displayName: string; createTime?: Date; creator: string; }
-export interface TokenInput { id?: string; principal?: string; expireTime?: Date | string; subject?: string; previousExpireTime?: Date | string; parent?: string; fixedExpiry?: boolean; renewable?: boolean; renewTime?: Date | string; displayName?: string; createTime?: Date | string; creator?: string; }
+export interface Token { id: string; principal: string; expireTime?: Date; subject: string; previousExpireTime?: Date; parent: string; fixedExpiry: boolean; renewable: boolean; renewTime?: Date; displayName: string; createTime?: Date; creator: string; machine?: Machine; }
+export interface TokenInput { id?: string; principal?: string; expireTime?: Date | string; subject?: string; previousExpireTime?: Date | string; parent?: string; fixedExpiry?: boolean; renewable?: boolean; renewTime?: Date | string; displayName?: string; createTime?: Date | string; creator?: string; machine?: MachineInput; }
+export interface Machine { kind: Machine_Kind; name: string; labels: Record<string, string>; host: string; ticket: boolean; replacesLiveMember: boolean; }
+export interface MachineInput { kind?: Choice<Machine_Kind>; name?: string; labels?: Record<string, string>; host?: string; ticket?: boolean; replacesLiveMember?: boolean; }
+export interface EnrolRequest { ticket: string; publicKey: Uint8Array; hosts: string[]; }
+export interface EnrolRequestInput { ticket?: string; publicKey?: Uint8Array; hosts?: ReadonlyArray<string>; }
+export interface EnrolResponse { certificate: string; machine?: Machine; }
+export interface EnrolResponseInput { certificate?: string; machine?: MachineInput; }
 export interface CreateTokenRequest { token?: Token; lifetime?: number; secretHash: Uint8Array; binding?: Binding; }
 export interface CreateTokenRequestInput { token?: TokenInput; lifetime?: Duration; secretHash?: Uint8Array; binding?: BindingInput; }
 export interface CreateTokenResponse { token?: Token; secret: string; binding?: Binding; }
@@ -241,8 +248,8 @@ export interface ExchangeTokenRequest { secretHash: Uint8Array; issuer: string; 
 export interface ExchangeTokenRequestInput { secretHash?: Uint8Array; issuer?: string; jwt?: string; code?: string; codeVerifier?: string; redirectUri?: string; nonce?: string; }
 export interface WhoAmIRequest {  }
 export interface WhoAmIRequestInput {  }
-export interface WhoAmIResponse { principal: string; means: string; role: Access_Role; bindings: Binding[]; expireTime?: Date; accessEnabled: boolean; displayName: string; }
-export interface WhoAmIResponseInput { principal?: string; means?: string; role?: Choice<Access_Role>; bindings?: ReadonlyArray<BindingInput>; expireTime?: Date | string; accessEnabled?: boolean; displayName?: string; }
+export interface WhoAmIResponse { principal: string; means: string; role: Access_Role; bindings: Binding[]; expireTime?: Date; accessEnabled: boolean; displayName: string; enrolsMachines: boolean; }
+export interface WhoAmIResponseInput { principal?: string; means?: string; role?: Choice<Access_Role>; bindings?: ReadonlyArray<BindingInput>; expireTime?: Date | string; accessEnabled?: boolean; displayName?: string; enrolsMachines?: boolean; }
 export interface EnableAccessRequest { principal: string; secretHash: Uint8Array; lifetime?: number; }
 export interface EnableAccessRequestInput { principal?: string; secretHash?: Uint8Array; lifetime?: Duration; }
 export interface DisableAccessRequest {  }
@@ -1273,6 +1280,7 @@ export interface StatusInput { code?: number; message?: string; details?: Readon
 /** The request and the response of each unary method. */
 export interface Methods {
   CreateToken: [CreateTokenRequestInput, CreateTokenResponse];
+  Enrol: [EnrolRequestInput, EnrolResponse];
   ListTokens: [ListTokensRequestInput, ListTokensResponse];
   RotateToken: [RotateTokenRequestInput, CreateTokenResponse];
   RevokeToken: [RevokeTokenRequestInput, Empty];

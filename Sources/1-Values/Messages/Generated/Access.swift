@@ -37,8 +37,15 @@ public struct Token: WireMessage {
   public var createTime: Instant?
   /// Output only. The principal that created the token.
   public var creator: String = ""
+  /// The machine that the credential belongs to. All workers of the principal then have its name and its
+  /// labels.
+  public var machine: Machine? {
+    get { machineBox?.value }
+    set { machineBox = newValue.map { Box($0) } }
+  }
+  private var machineBox: Box<Machine>?
 
-  public init(id: String = "", principal: String = "", expireTime: Instant? = nil, subject: String = "", previousExpireTime: Instant? = nil, parent: String = "", fixedExpiry: Bool = false, renewable: Bool = false, renewTime: Instant? = nil, displayName: String = "", createTime: Instant? = nil, creator: String = "") {
+  public init(id: String = "", principal: String = "", expireTime: Instant? = nil, subject: String = "", previousExpireTime: Instant? = nil, parent: String = "", fixedExpiry: Bool = false, renewable: Bool = false, renewTime: Instant? = nil, displayName: String = "", createTime: Instant? = nil, creator: String = "", machine: Machine? = nil) {
     self.id = id
     self.principal = principal
     self.expireTime = expireTime
@@ -51,6 +58,113 @@ public struct Token: WireMessage {
     self.displayName = displayName
     self.createTime = createTime
     self.creator = creator
+    self.machineBox = machine.map { Box($0) }
+  }
+
+  public init() {}
+}
+
+/// What a credential says about the node or the workers that hold it.
+public struct Machine: WireMessage {
+  /// The kinds of machines.
+  public enum Kind: WireEnum {
+    /// Not set.
+    case unspecified
+    /// A member of the cluster. Its credential must be a ticket.
+    case node
+    /// One worker.
+    case worker
+    /// Any number of workers, which choose their own names. Each has the host `POOL/HOST`. The credential
+    /// cannot be a ticket.
+    case pool
+    /// A value that this build does not know. It is preserved when encoding.
+    case unrecognized(Int32)
+
+    public init(rawValue: Int32) {
+      switch rawValue {
+      case 0: self = .unspecified
+      case 1: self = .node
+      case 2: self = .worker
+      case 3: self = .pool
+      default: self = .unrecognized(rawValue)
+      }
+    }
+
+    public var rawValue: Int32 {
+      switch self {
+      case .unspecified: 0
+      case .node: 1
+      case .worker: 2
+      case .pool: 3
+      case .unrecognized(let value): value
+      }
+    }
+
+    public var protoName: String? {
+      switch self {
+      case .unspecified: "KIND_UNSPECIFIED"
+      case .node: "NODE"
+      case .worker: "WORKER"
+      case .pool: "POOL"
+      case .unrecognized: nil
+      }
+    }
+
+    public static let allCases: [Self] = [.unspecified, .node, .worker, .pool]
+  }
+
+  /// The kind of machine. Required.
+  public var kind: Machine.Kind = .unspecified
+  /// The name of the node, the worker or the pool. Required.
+  public var name: String = ""
+  /// The labels of the workers. They cannot have others.
+  public var labels: [Label] = []
+  /// The host of a worker that has no label `host`. The default is the worker's name.
+  public var host: String = ""
+  /// If true, the secret is a ticket, which only Enrol accepts, and only for one key. It is valid for an
+  /// hour by default, and for at most a day. Redeeming it revokes the principal's other credentials.
+  public var ticket: Bool = false
+  /// If true, a node's ticket can replace a member that is still running.
+  public var replacesLiveMember: Bool = false
+
+  public init(kind: Machine.Kind = .unspecified, name: String = "", labels: [Label] = [], host: String = "", ticket: Bool = false, replacesLiveMember: Bool = false) {
+    self.kind = kind
+    self.name = name
+    self.labels = labels
+    self.host = host
+    self.ticket = ticket
+    self.replacesLiveMember = replacesLiveMember
+  }
+
+  public init() {}
+}
+
+public struct EnrolRequest: WireMessage {
+  /// The secret of the ticket. Leave it empty to renew the certificate of `public_key`.
+  public var ticket: String = ""
+  /// The machine's P-256 public key, as a DER-encoded SubjectPublicKeyInfo. Required.
+  public var publicKey: Bytes = []
+  /// The host names and IP addresses at which a node serves.
+  public var hosts: [String] = []
+
+  public init(ticket: String = "", publicKey: Bytes = [], hosts: [String] = []) {
+    self.ticket = ticket
+    self.publicKey = publicKey
+    self.hosts = hosts
+  }
+
+  public init() {}
+}
+
+public struct EnrolResponse: WireMessage {
+  /// The machine's certificate in PEM format.
+  public var certificate: String = ""
+  /// The machine that the key now belongs to.
+  public var machine: Machine?
+
+  public init(certificate: String = "", machine: Machine? = nil) {
+    self.certificate = certificate
+    self.machine = machine
   }
 
   public init() {}
@@ -699,8 +813,10 @@ public struct WhoAmIResponse: WireMessage {
   public var accessEnabled: Bool = false
   /// For a user of an issuer, the email address or name that the issuer reported.
   public var displayName: String = ""
+  /// Whether the cluster has its own certificate authority, and can therefore enrol machines.
+  public var enrolsMachines: Bool = false
 
-  public init(principal: String = "", means: String = "", role: Access.Role = .unspecified, bindings: [Binding] = [], expireTime: Instant? = nil, accessEnabled: Bool = false, displayName: String = "") {
+  public init(principal: String = "", means: String = "", role: Access.Role = .unspecified, bindings: [Binding] = [], expireTime: Instant? = nil, accessEnabled: Bool = false, displayName: String = "", enrolsMachines: Bool = false) {
     self.principal = principal
     self.means = means
     self.role = role
@@ -708,6 +824,7 @@ public struct WhoAmIResponse: WireMessage {
     self.expireTime = expireTime
     self.accessEnabled = accessEnabled
     self.displayName = displayName
+    self.enrolsMachines = enrolsMachines
   }
 
   public init() {}
@@ -1232,6 +1349,9 @@ extension Token: @unsafe ProtobufCBacked {
     if unsafe c.pointee.display_name.len > 0 { self.displayName = try unsafe Reading.text(c.pointee.display_name, "display_name") }
     if unsafe c.pointee.create_time != nil { self.createTime = try unsafe Reading.instant(c.pointee.create_time, "create_time") }
     if unsafe c.pointee.creator.len > 0 { self.creator = try unsafe Reading.text(c.pointee.creator, "creator") }
+    if unsafe c.pointee.machine != nil {
+      self.machine = try unsafe Reading.message(c.pointee.machine, "machine")
+    }
   }
 
   @inline(never)
@@ -1269,6 +1389,9 @@ extension Token: @unsafe ProtobufCBacked {
     if !creator.isEmpty {
       unsafe c.pointee.creator = Writing.bytes(creator)
     }
+    if let machine {
+      unsafe c.pointee.machine = Writing.message(machine)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1285,6 +1408,169 @@ extension Token: @unsafe ProtobufCBacked {
     writer.field("displayName", displayName)
     writer.field("createTime", createTime)
     writer.field("creator", creator)
+    writer.field("machine", machine)
+    writer.endObject()
+  }
+}
+
+extension Machine: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__Machine
+  public static var typeName: String { "carillon.v1.Machine" }
+  public static var rules: MessageRules { MessageRules(31) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__machine()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.kind = Machine.Kind(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.kind.rawValue))
+    if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
+    if unsafe c.pointee.n_labels > 0 {
+      self.labels = try unsafe Reading.labels(c.pointee.n_labels, "labels") { place in unsafe (c.pointee.labels[place]?.pointee.key, c.pointee.labels[place]?.pointee.value) }
+    }
+    if unsafe c.pointee.host.len > 0 { self.host = try unsafe Reading.text(c.pointee.host, "host") }
+    self.ticket = unsafe c.pointee.ticket != 0
+    self.replacesLiveMember = unsafe c.pointee.replaces_live_member != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__machine__init(c)
+    unsafe c.pointee.kind = .init(rawValue: .init(truncatingIfNeeded: kind.rawValue))
+    if !name.isEmpty {
+      unsafe c.pointee.name = Writing.bytes(name)
+    }
+    if !labels.isEmpty {
+      unsafe c.pointee.n_labels = labels.count
+      unsafe c.pointee.labels = Writing.labels(labels, Carillon__V1__Machine__LabelsEntry.self) { entry, key, value in
+        unsafe carillon__v1__machine__labels_entry__init(entry)
+        unsafe entry.pointee.key = key
+        unsafe entry.pointee.value = value
+      }
+    }
+    if !host.isEmpty {
+      unsafe c.pointee.host = Writing.bytes(host)
+    }
+    unsafe c.pointee.ticket = ticket ? 1 : 0
+    unsafe c.pointee.replaces_live_member = replacesLiveMember ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("kind", kind)
+    writer.field("name", name)
+    writer.field("labels", labels: labels)
+    writer.field("host", host)
+    writer.field("ticket", ticket)
+    writer.field("replacesLiveMember", replacesLiveMember)
+    writer.endObject()
+  }
+}
+
+extension EnrolRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__EnrolRequest
+  public static var typeName: String { "carillon.v1.EnrolRequest" }
+  public static var rules: MessageRules { MessageRules(32) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__enrol_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.ticket.len > 0 { self.ticket = try unsafe Reading.text(c.pointee.ticket, "ticket") }
+    if unsafe c.pointee.public_key.len > 0 { self.publicKey = unsafe Reading.bytes(c.pointee.public_key) }
+    if unsafe c.pointee.n_hosts > 0 {
+      self.hosts = try unsafe Reading.texts(c.pointee.n_hosts, c.pointee.hosts, "hosts")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__enrol_request__init(c)
+    if !ticket.isEmpty {
+      unsafe c.pointee.ticket = Writing.bytes(ticket)
+    }
+    if !publicKey.isEmpty {
+      unsafe c.pointee.public_key = Writing.bytes(publicKey)
+    }
+    if !hosts.isEmpty {
+      unsafe c.pointee.n_hosts = hosts.count
+      unsafe c.pointee.hosts = Writing.all(hosts)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("publicKey", publicKey)
+    writer.field("hosts", hosts)
+    writer.endObject()
+  }
+}
+
+extension EnrolResponse: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__EnrolResponse
+  public static var typeName: String { "carillon.v1.EnrolResponse" }
+  public static var rules: MessageRules { MessageRules(33) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__enrol_response()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.certificate.len > 0 { self.certificate = try unsafe Reading.text(c.pointee.certificate, "certificate") }
+    if unsafe c.pointee.machine != nil {
+      self.machine = try unsafe Reading.message(c.pointee.machine, "machine")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__enrol_response__init(c)
+    if !certificate.isEmpty {
+      unsafe c.pointee.certificate = Writing.bytes(certificate)
+    }
+    if let machine {
+      unsafe c.pointee.machine = Writing.message(machine)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("certificate", certificate)
+    writer.field("machine", machine)
     writer.endObject()
   }
 }
@@ -1292,7 +1578,7 @@ extension Token: @unsafe ProtobufCBacked {
 extension CreateTokenRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateTokenRequest
   public static var typeName: String { "carillon.v1.CreateTokenRequest" }
-  public static var rules: MessageRules { MessageRules(31) }
+  public static var rules: MessageRules { MessageRules(34) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_token_request()
   }
@@ -1349,7 +1635,7 @@ extension CreateTokenRequest: @unsafe ProtobufCBacked {
 extension CreateTokenResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateTokenResponse
   public static var typeName: String { "carillon.v1.CreateTokenResponse" }
-  public static var rules: MessageRules { MessageRules(32) }
+  public static var rules: MessageRules { MessageRules(35) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_token_response()
   }
@@ -1402,7 +1688,7 @@ extension CreateTokenResponse: @unsafe ProtobufCBacked {
 extension ListTokensRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListTokensRequest
   public static var typeName: String { "carillon.v1.ListTokensRequest" }
-  public static var rules: MessageRules { MessageRules(33) }
+  public static var rules: MessageRules { MessageRules(36) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_tokens_request()
   }
@@ -1454,7 +1740,7 @@ extension ListTokensRequest: @unsafe ProtobufCBacked {
 extension ListTokensResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListTokensResponse
   public static var typeName: String { "carillon.v1.ListTokensResponse" }
-  public static var rules: MessageRules { MessageRules(34) }
+  public static var rules: MessageRules { MessageRules(37) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_tokens_response()
   }
@@ -1501,7 +1787,7 @@ extension ListTokensResponse: @unsafe ProtobufCBacked {
 extension RotateTokenRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RotateTokenRequest
   public static var typeName: String { "carillon.v1.RotateTokenRequest" }
-  public static var rules: MessageRules { MessageRules(35) }
+  public static var rules: MessageRules { MessageRules(38) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rotate_token_request()
   }
@@ -1554,7 +1840,7 @@ extension RotateTokenRequest: @unsafe ProtobufCBacked {
 extension RevokeTokenRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RevokeTokenRequest
   public static var typeName: String { "carillon.v1.RevokeTokenRequest" }
-  public static var rules: MessageRules { MessageRules(36) }
+  public static var rules: MessageRules { MessageRules(39) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__revoke_token_request()
   }
@@ -1598,7 +1884,7 @@ extension RevokeTokenRequest: @unsafe ProtobufCBacked {
 extension Binding: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Binding
   public static var typeName: String { "carillon.v1.Binding" }
-  public static var rules: MessageRules { MessageRules(37) }
+  public static var rules: MessageRules { MessageRules(40) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__binding()
   }
@@ -1709,7 +1995,7 @@ extension Binding: @unsafe ProtobufCBacked {
 extension Binding.Quota: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Binding__Quota
   public static var typeName: String { "carillon.v1.Binding.Quota" }
-  public static var rules: MessageRules { MessageRules(38) }
+  public static var rules: MessageRules { MessageRules(41) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__binding__quota()
   }
@@ -1752,7 +2038,7 @@ extension Binding.Quota: @unsafe ProtobufCBacked {
 extension CreateBindingRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateBindingRequest
   public static var typeName: String { "carillon.v1.CreateBindingRequest" }
-  public static var rules: MessageRules { MessageRules(39) }
+  public static var rules: MessageRules { MessageRules(42) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_binding_request()
   }
@@ -1793,7 +2079,7 @@ extension CreateBindingRequest: @unsafe ProtobufCBacked {
 extension ListBindingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListBindingsRequest
   public static var typeName: String { "carillon.v1.ListBindingsRequest" }
-  public static var rules: MessageRules { MessageRules(40) }
+  public static var rules: MessageRules { MessageRules(43) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_bindings_request()
   }
@@ -1845,7 +2131,7 @@ extension ListBindingsRequest: @unsafe ProtobufCBacked {
 extension ListBindingsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListBindingsResponse
   public static var typeName: String { "carillon.v1.ListBindingsResponse" }
-  public static var rules: MessageRules { MessageRules(41) }
+  public static var rules: MessageRules { MessageRules(44) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_bindings_response()
   }
@@ -1892,7 +2178,7 @@ extension ListBindingsResponse: @unsafe ProtobufCBacked {
 extension DeleteBindingRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteBindingRequest
   public static var typeName: String { "carillon.v1.DeleteBindingRequest" }
-  public static var rules: MessageRules { MessageRules(42) }
+  public static var rules: MessageRules { MessageRules(45) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_binding_request()
   }
@@ -1934,7 +2220,7 @@ extension DeleteBindingRequest: @unsafe ProtobufCBacked {
 extension SignInRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SignInRequest
   public static var typeName: String { "carillon.v1.SignInRequest" }
-  public static var rules: MessageRules { MessageRules(43) }
+  public static var rules: MessageRules { MessageRules(46) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__sign_in_request()
   }
@@ -1985,7 +2271,7 @@ extension SignInRequest: @unsafe ProtobufCBacked {
 extension SignOutRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SignOutRequest
   public static var typeName: String { "carillon.v1.SignOutRequest" }
-  public static var rules: MessageRules { MessageRules(44) }
+  public static var rules: MessageRules { MessageRules(47) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__sign_out_request()
   }
@@ -2019,7 +2305,7 @@ extension SignOutRequest: @unsafe ProtobufCBacked {
 extension Issuer: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Issuer
   public static var typeName: String { "carillon.v1.Issuer" }
-  public static var rules: MessageRules { MessageRules(45) }
+  public static var rules: MessageRules { MessageRules(48) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__issuer()
   }
@@ -2158,7 +2444,7 @@ extension Issuer: @unsafe ProtobufCBacked {
 extension CreateIssuerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateIssuerRequest
   public static var typeName: String { "carillon.v1.CreateIssuerRequest" }
-  public static var rules: MessageRules { MessageRules(46) }
+  public static var rules: MessageRules { MessageRules(49) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_issuer_request()
   }
@@ -2202,7 +2488,7 @@ extension CreateIssuerRequest: @unsafe ProtobufCBacked {
 extension GetIssuerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetIssuerRequest
   public static var typeName: String { "carillon.v1.GetIssuerRequest" }
-  public static var rules: MessageRules { MessageRules(47) }
+  public static var rules: MessageRules { MessageRules(50) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_issuer_request()
   }
@@ -2241,7 +2527,7 @@ extension GetIssuerRequest: @unsafe ProtobufCBacked {
 extension ListIssuersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListIssuersRequest
   public static var typeName: String { "carillon.v1.ListIssuersRequest" }
-  public static var rules: MessageRules { MessageRules(48) }
+  public static var rules: MessageRules { MessageRules(51) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_issuers_request()
   }
@@ -2293,7 +2579,7 @@ extension ListIssuersRequest: @unsafe ProtobufCBacked {
 extension ListIssuersResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListIssuersResponse
   public static var typeName: String { "carillon.v1.ListIssuersResponse" }
-  public static var rules: MessageRules { MessageRules(49) }
+  public static var rules: MessageRules { MessageRules(52) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_issuers_response()
   }
@@ -2340,7 +2626,7 @@ extension ListIssuersResponse: @unsafe ProtobufCBacked {
 extension UpdateIssuerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateIssuerRequest
   public static var typeName: String { "carillon.v1.UpdateIssuerRequest" }
-  public static var rules: MessageRules { MessageRules(50) }
+  public static var rules: MessageRules { MessageRules(53) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_issuer_request()
   }
@@ -2392,7 +2678,7 @@ extension UpdateIssuerRequest: @unsafe ProtobufCBacked {
 extension DeleteIssuerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteIssuerRequest
   public static var typeName: String { "carillon.v1.DeleteIssuerRequest" }
-  public static var rules: MessageRules { MessageRules(51) }
+  public static var rules: MessageRules { MessageRules(54) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_issuer_request()
   }
@@ -2437,7 +2723,7 @@ extension DeleteIssuerRequest: @unsafe ProtobufCBacked {
 extension GetSignInOptionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetSignInOptionsRequest
   public static var typeName: String { "carillon.v1.GetSignInOptionsRequest" }
-  public static var rules: MessageRules { MessageRules(52) }
+  public static var rules: MessageRules { MessageRules(55) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_sign_in_options_request()
   }
@@ -2479,7 +2765,7 @@ extension GetSignInOptionsRequest: @unsafe ProtobufCBacked {
 extension SignInOptions: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SignInOptions
   public static var typeName: String { "carillon.v1.SignInOptions" }
-  public static var rules: MessageRules { MessageRules(53) }
+  public static var rules: MessageRules { MessageRules(56) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__sign_in_options()
   }
@@ -2533,7 +2819,7 @@ extension SignInOptions: @unsafe ProtobufCBacked {
 extension BrowserLogin: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__BrowserLogin
   public static var typeName: String { "carillon.v1.BrowserLogin" }
-  public static var rules: MessageRules { MessageRules(54) }
+  public static var rules: MessageRules { MessageRules(57) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__browser_login()
   }
@@ -2585,7 +2871,7 @@ extension BrowserLogin: @unsafe ProtobufCBacked {
 extension Person: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Person
   public static var typeName: String { "carillon.v1.Person" }
-  public static var rules: MessageRules { MessageRules(55) }
+  public static var rules: MessageRules { MessageRules(58) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__person()
   }
@@ -2661,7 +2947,7 @@ extension Person: @unsafe ProtobufCBacked {
 extension SetLockOutRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SetLockOutRequest
   public static var typeName: String { "carillon.v1.SetLockOutRequest" }
-  public static var rules: MessageRules { MessageRules(56) }
+  public static var rules: MessageRules { MessageRules(59) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__set_lock_out_request()
   }
@@ -2703,7 +2989,7 @@ extension SetLockOutRequest: @unsafe ProtobufCBacked {
 extension ListPeopleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListPeopleRequest
   public static var typeName: String { "carillon.v1.ListPeopleRequest" }
-  public static var rules: MessageRules { MessageRules(57) }
+  public static var rules: MessageRules { MessageRules(60) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_people_request()
   }
@@ -2755,7 +3041,7 @@ extension ListPeopleRequest: @unsafe ProtobufCBacked {
 extension ListPeopleResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListPeopleResponse
   public static var typeName: String { "carillon.v1.ListPeopleResponse" }
-  public static var rules: MessageRules { MessageRules(58) }
+  public static var rules: MessageRules { MessageRules(61) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_people_response()
   }
@@ -2802,7 +3088,7 @@ extension ListPeopleResponse: @unsafe ProtobufCBacked {
 extension GetDisplayNamesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetDisplayNamesRequest
   public static var typeName: String { "carillon.v1.GetDisplayNamesRequest" }
-  public static var rules: MessageRules { MessageRules(59) }
+  public static var rules: MessageRules { MessageRules(62) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_display_names_request()
   }
@@ -2844,7 +3130,7 @@ extension GetDisplayNamesRequest: @unsafe ProtobufCBacked {
 extension DisplayNames: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DisplayNames
   public static var typeName: String { "carillon.v1.DisplayNames" }
-  public static var rules: MessageRules { MessageRules(60) }
+  public static var rules: MessageRules { MessageRules(63) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__display_names()
   }
@@ -2886,7 +3172,7 @@ extension DisplayNames: @unsafe ProtobufCBacked {
 extension ExchangeTokenRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExchangeTokenRequest
   public static var typeName: String { "carillon.v1.ExchangeTokenRequest" }
-  public static var rules: MessageRules { MessageRules(61) }
+  public static var rules: MessageRules { MessageRules(64) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__exchange_token_request()
   }
@@ -2954,7 +3240,7 @@ extension ExchangeTokenRequest: @unsafe ProtobufCBacked {
 extension WhoAmIRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WhoAmIRequest
   public static var typeName: String { "carillon.v1.WhoAmIRequest" }
-  public static var rules: MessageRules { MessageRules(62) }
+  public static var rules: MessageRules { MessageRules(65) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__who_am_irequest()
   }
@@ -2988,7 +3274,7 @@ extension WhoAmIRequest: @unsafe ProtobufCBacked {
 extension WhoAmIResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WhoAmIResponse
   public static var typeName: String { "carillon.v1.WhoAmIResponse" }
-  public static var rules: MessageRules { MessageRules(63) }
+  public static var rules: MessageRules { MessageRules(66) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__who_am_iresponse()
   }
@@ -3015,6 +3301,7 @@ extension WhoAmIResponse: @unsafe ProtobufCBacked {
     if unsafe c.pointee.expire_time != nil { self.expireTime = try unsafe Reading.instant(c.pointee.expire_time, "expire_time") }
     self.accessEnabled = unsafe c.pointee.access_enabled != 0
     if unsafe c.pointee.display_name.len > 0 { self.displayName = try unsafe Reading.text(c.pointee.display_name, "display_name") }
+    self.enrolsMachines = unsafe c.pointee.enrols_machines != 0
   }
 
   @inline(never)
@@ -3038,6 +3325,7 @@ extension WhoAmIResponse: @unsafe ProtobufCBacked {
     if !displayName.isEmpty {
       unsafe c.pointee.display_name = Writing.bytes(displayName)
     }
+    unsafe c.pointee.enrols_machines = enrolsMachines ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -3049,6 +3337,7 @@ extension WhoAmIResponse: @unsafe ProtobufCBacked {
     writer.field("expireTime", expireTime)
     writer.field("accessEnabled", accessEnabled)
     writer.field("displayName", displayName)
+    writer.field("enrolsMachines", enrolsMachines)
     writer.endObject()
   }
 }
@@ -3056,7 +3345,7 @@ extension WhoAmIResponse: @unsafe ProtobufCBacked {
 extension EnableAccessRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnableAccessRequest
   public static var typeName: String { "carillon.v1.EnableAccessRequest" }
-  public static var rules: MessageRules { MessageRules(64) }
+  public static var rules: MessageRules { MessageRules(67) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enable_access_request()
   }
@@ -3104,7 +3393,7 @@ extension EnableAccessRequest: @unsafe ProtobufCBacked {
 extension DisableAccessRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DisableAccessRequest
   public static var typeName: String { "carillon.v1.DisableAccessRequest" }
-  public static var rules: MessageRules { MessageRules(65) }
+  public static var rules: MessageRules { MessageRules(68) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__disable_access_request()
   }
@@ -3138,7 +3427,7 @@ extension DisableAccessRequest: @unsafe ProtobufCBacked {
 extension AccessStatus: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AccessStatus
   public static var typeName: String { "carillon.v1.AccessStatus" }
-  public static var rules: MessageRules { MessageRules(66) }
+  public static var rules: MessageRules { MessageRules(69) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__access_status()
   }
@@ -3182,7 +3471,7 @@ extension AccessStatus: @unsafe ProtobufCBacked {
 extension CheckAccessRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckAccessRequest
   public static var typeName: String { "carillon.v1.CheckAccessRequest" }
-  public static var rules: MessageRules { MessageRules(67) }
+  public static var rules: MessageRules { MessageRules(70) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_access_request()
   }
@@ -3231,7 +3520,7 @@ extension CheckAccessRequest: @unsafe ProtobufCBacked {
 extension CheckAccessResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckAccessResponse
   public static var typeName: String { "carillon.v1.CheckAccessResponse" }
-  public static var rules: MessageRules { MessageRules(68) }
+  public static var rules: MessageRules { MessageRules(71) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_access_response()
   }
@@ -3281,7 +3570,7 @@ extension CheckAccessResponse: @unsafe ProtobufCBacked {
 extension GetAccessReportRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetAccessReportRequest
   public static var typeName: String { "carillon.v1.GetAccessReportRequest" }
-  public static var rules: MessageRules { MessageRules(69) }
+  public static var rules: MessageRules { MessageRules(72) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_access_report_request()
   }
@@ -3315,7 +3604,7 @@ extension GetAccessReportRequest: @unsafe ProtobufCBacked {
 extension AccessReport: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AccessReport
   public static var typeName: String { "carillon.v1.AccessReport" }
-  public static var rules: MessageRules { MessageRules(70) }
+  public static var rules: MessageRules { MessageRules(73) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__access_report()
   }
@@ -3384,7 +3673,7 @@ extension AccessReport: @unsafe ProtobufCBacked {
 extension AccessReport.Caller: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AccessReport__Caller
   public static var typeName: String { "carillon.v1.AccessReport.Caller" }
-  public static var rules: MessageRules { MessageRules(71) }
+  public static var rules: MessageRules { MessageRules(74) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__access_report__caller()
   }
@@ -3442,7 +3731,7 @@ extension AccessReport.Caller: @unsafe ProtobufCBacked {
 extension AccessReport.Session: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AccessReport__Session
   public static var typeName: String { "carillon.v1.AccessReport.Session" }
-  public static var rules: MessageRules { MessageRules(72) }
+  public static var rules: MessageRules { MessageRules(75) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__access_report__session()
   }
@@ -3491,7 +3780,7 @@ extension AccessReport.Session: @unsafe ProtobufCBacked {
 extension AuditEvent: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AuditEvent
   public static var typeName: String { "carillon.v1.AuditEvent" }
-  public static var rules: MessageRules { MessageRules(73) }
+  public static var rules: MessageRules { MessageRules(76) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__audit_event()
   }
@@ -3592,7 +3881,7 @@ extension AuditEvent: @unsafe ProtobufCBacked {
 extension ListAuditEventsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListAuditEventsRequest
   public static var typeName: String { "carillon.v1.ListAuditEventsRequest" }
-  public static var rules: MessageRules { MessageRules(74) }
+  public static var rules: MessageRules { MessageRules(77) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_audit_events_request()
   }
@@ -3644,7 +3933,7 @@ extension ListAuditEventsRequest: @unsafe ProtobufCBacked {
 extension ListAuditEventsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListAuditEventsResponse
   public static var typeName: String { "carillon.v1.ListAuditEventsResponse" }
-  public static var rules: MessageRules { MessageRules(75) }
+  public static var rules: MessageRules { MessageRules(78) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_audit_events_response()
   }
@@ -3698,7 +3987,7 @@ extension ListAuditEventsResponse: @unsafe ProtobufCBacked {
 extension Team: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Team
   public static var typeName: String { "carillon.v1.Team" }
-  public static var rules: MessageRules { MessageRules(76) }
+  public static var rules: MessageRules { MessageRules(79) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__team()
   }
@@ -3890,7 +4179,7 @@ extension Team: @unsafe ProtobufCBacked {
 extension Team.Sync: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Team__Sync
   public static var typeName: String { "carillon.v1.Team.Sync" }
-  public static var rules: MessageRules { MessageRules(77) }
+  public static var rules: MessageRules { MessageRules(80) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__team__sync()
   }
@@ -3939,7 +4228,7 @@ extension Team.Sync: @unsafe ProtobufCBacked {
 extension Team.Reach: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Team__Reach
   public static var typeName: String { "carillon.v1.Team.Reach" }
-  public static var rules: MessageRules { MessageRules(78) }
+  public static var rules: MessageRules { MessageRules(81) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__team__reach()
   }
@@ -4029,7 +4318,7 @@ extension Team.Reach: @unsafe ProtobufCBacked {
 extension CreateTeamRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateTeamRequest
   public static var typeName: String { "carillon.v1.CreateTeamRequest" }
-  public static var rules: MessageRules { MessageRules(79) }
+  public static var rules: MessageRules { MessageRules(82) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_team_request()
   }
@@ -4073,7 +4362,7 @@ extension CreateTeamRequest: @unsafe ProtobufCBacked {
 extension GetTeamRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetTeamRequest
   public static var typeName: String { "carillon.v1.GetTeamRequest" }
-  public static var rules: MessageRules { MessageRules(80) }
+  public static var rules: MessageRules { MessageRules(83) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_team_request()
   }
@@ -4112,7 +4401,7 @@ extension GetTeamRequest: @unsafe ProtobufCBacked {
 extension ListTeamsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListTeamsRequest
   public static var typeName: String { "carillon.v1.ListTeamsRequest" }
-  public static var rules: MessageRules { MessageRules(81) }
+  public static var rules: MessageRules { MessageRules(84) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_teams_request()
   }
@@ -4164,7 +4453,7 @@ extension ListTeamsRequest: @unsafe ProtobufCBacked {
 extension ListTeamsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListTeamsResponse
   public static var typeName: String { "carillon.v1.ListTeamsResponse" }
-  public static var rules: MessageRules { MessageRules(82) }
+  public static var rules: MessageRules { MessageRules(85) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_teams_response()
   }
@@ -4211,7 +4500,7 @@ extension ListTeamsResponse: @unsafe ProtobufCBacked {
 extension UpdateTeamRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateTeamRequest
   public static var typeName: String { "carillon.v1.UpdateTeamRequest" }
-  public static var rules: MessageRules { MessageRules(83) }
+  public static var rules: MessageRules { MessageRules(86) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_team_request()
   }
@@ -4263,7 +4552,7 @@ extension UpdateTeamRequest: @unsafe ProtobufCBacked {
 extension DeleteTeamRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteTeamRequest
   public static var typeName: String { "carillon.v1.DeleteTeamRequest" }
-  public static var rules: MessageRules { MessageRules(84) }
+  public static var rules: MessageRules { MessageRules(87) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_team_request()
   }
@@ -4308,7 +4597,7 @@ extension DeleteTeamRequest: @unsafe ProtobufCBacked {
 extension RecordSyncRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RecordSyncRequest
   public static var typeName: String { "carillon.v1.RecordSyncRequest" }
-  public static var rules: MessageRules { MessageRules(85) }
+  public static var rules: MessageRules { MessageRules(88) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__record_sync_request()
   }

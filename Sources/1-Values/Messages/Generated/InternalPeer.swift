@@ -651,8 +651,16 @@ extension Internal {
     /// In response to `only_asks`: a log index at which the cluster records that address for the receiver,
     /// or 0 if it records another one.
     public var addressIndex: UInt64 = 0
+    /// In response to `only_asks`: the hash of each enrolled node's public key, by its name.
+    public var nodeKeys: [Label] = []
+    /// The revision of the access table from which `node_keys` comes.
+    public var accessRevision: UInt64 = 0
+    /// For a new member that has proved its name over TLS: the file with the keys for secrets.
+    public var secretKeys: Bytes = []
+    /// For the same member: the private key of the cluster's own certificate authority.
+    public var authorityKey: Bytes = []
 
-    public init(clusterHigh: UInt64 = 0, clusterLow: UInt64 = 0, node: UInt64 = 0, peers: [Internal.PeerAddress] = [], leader: UInt64 = 0, term: UInt64 = 0, clusterName: String = "", address: String = "", addressIndex: UInt64 = 0) {
+    public init(clusterHigh: UInt64 = 0, clusterLow: UInt64 = 0, node: UInt64 = 0, peers: [Internal.PeerAddress] = [], leader: UInt64 = 0, term: UInt64 = 0, clusterName: String = "", address: String = "", addressIndex: UInt64 = 0, nodeKeys: [Label] = [], accessRevision: UInt64 = 0, secretKeys: Bytes = [], authorityKey: Bytes = []) {
       self.clusterHigh = clusterHigh
       self.clusterLow = clusterLow
       self.node = node
@@ -662,6 +670,10 @@ extension Internal {
       self.clusterName = clusterName
       self.address = address
       self.addressIndex = addressIndex
+      self.nodeKeys = nodeKeys
+      self.accessRevision = accessRevision
+      self.secretKeys = secretKeys
+      self.authorityKey = authorityKey
     }
 
     public init() {}
@@ -2421,6 +2433,12 @@ extension Internal.JoinResponse: @unsafe ProtobufCBacked {
     if unsafe c.pointee.cluster_name.len > 0 { self.clusterName = try unsafe Reading.text(c.pointee.cluster_name, "cluster_name") }
     if unsafe c.pointee.address.len > 0 { self.address = try unsafe Reading.text(c.pointee.address, "address") }
     self.addressIndex = unsafe c.pointee.address_index
+    if unsafe c.pointee.n_node_keys > 0 {
+      self.nodeKeys = try unsafe Reading.labels(c.pointee.n_node_keys, "node_keys") { place in unsafe (c.pointee.node_keys[place]?.pointee.key, c.pointee.node_keys[place]?.pointee.value) }
+    }
+    self.accessRevision = unsafe c.pointee.access_revision
+    if unsafe c.pointee.secret_keys.len > 0 { self.secretKeys = unsafe Reading.bytes(c.pointee.secret_keys) }
+    if unsafe c.pointee.authority_key.len > 0 { self.authorityKey = unsafe Reading.bytes(c.pointee.authority_key) }
   }
 
   @inline(never)
@@ -2442,6 +2460,21 @@ extension Internal.JoinResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.address = Writing.bytes(address)
     }
     unsafe c.pointee.address_index = addressIndex
+    if !nodeKeys.isEmpty {
+      unsafe c.pointee.n_node_keys = nodeKeys.count
+      unsafe c.pointee.node_keys = Writing.labels(nodeKeys, Carillon__Internal__V1__JoinResponse__NodeKeysEntry.self) { entry, key, value in
+        unsafe carillon__internal__v1__join_response__node_keys_entry__init(entry)
+        unsafe entry.pointee.key = key
+        unsafe entry.pointee.value = value
+      }
+    }
+    unsafe c.pointee.access_revision = accessRevision
+    if !secretKeys.isEmpty {
+      unsafe c.pointee.secret_keys = Writing.bytes(secretKeys)
+    }
+    if !authorityKey.isEmpty {
+      unsafe c.pointee.authority_key = Writing.bytes(authorityKey)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2455,6 +2488,10 @@ extension Internal.JoinResponse: @unsafe ProtobufCBacked {
     writer.field("clusterName", clusterName)
     writer.field("address", address)
     writer.field("addressIndex", addressIndex)
+    writer.field("nodeKeys", labels: nodeKeys)
+    writer.field("accessRevision", accessRevision)
+    writer.field("secretKeys", secretKeys)
+    writer.field("authorityKey", authorityKey)
     writer.endObject()
   }
 }

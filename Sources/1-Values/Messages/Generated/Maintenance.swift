@@ -268,7 +268,7 @@ public struct CompactResponse: WireMessage {
 extension SaveSnapshotRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SaveSnapshotRequest
   public static var typeName: String { "carillon.v1.SaveSnapshotRequest" }
-  public static var rules: MessageRules { MessageRules(398) }
+  public static var rules: MessageRules { MessageRules(401) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__save_snapshot_request()
   }
@@ -313,7 +313,7 @@ extension SaveSnapshotRequest: @unsafe ProtobufCBacked {
 extension SaveSnapshotResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SaveSnapshotResponse
   public static var typeName: String { "carillon.v1.SaveSnapshotResponse" }
-  public static var rules: MessageRules { MessageRules(399) }
+  public static var rules: MessageRules { MessageRules(402) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__save_snapshot_response()
   }
@@ -370,7 +370,7 @@ extension SaveSnapshotResponse: @unsafe ProtobufCBacked {
 extension SaveSnapshotResponse.File: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SaveSnapshotResponse__File
   public static var typeName: String { "carillon.v1.SaveSnapshotResponse.File" }
-  public static var rules: MessageRules { MessageRules(400) }
+  public static var rules: MessageRules { MessageRules(403) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__save_snapshot_response__file()
   }
@@ -415,7 +415,7 @@ extension SaveSnapshotResponse.File: @unsafe ProtobufCBacked {
 extension SaveSnapshotResponse.Header: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SaveSnapshotResponse__Header
   public static var typeName: String { "carillon.v1.SaveSnapshotResponse.Header" }
-  public static var rules: MessageRules { MessageRules(401) }
+  public static var rules: MessageRules { MessageRules(404) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__save_snapshot_response__header()
   }
@@ -509,7 +509,7 @@ extension SaveSnapshotResponse.Header: @unsafe ProtobufCBacked {
 extension SaveSnapshotResponse.Chunk: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SaveSnapshotResponse__Chunk
   public static var typeName: String { "carillon.v1.SaveSnapshotResponse.Chunk" }
-  public static var rules: MessageRules { MessageRules(402) }
+  public static var rules: MessageRules { MessageRules(405) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__save_snapshot_response__chunk()
   }
@@ -554,7 +554,7 @@ extension SaveSnapshotResponse.Chunk: @unsafe ProtobufCBacked {
 extension DiagnoseRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiagnoseRequest
   public static var typeName: String { "carillon.v1.DiagnoseRequest" }
-  public static var rules: MessageRules { MessageRules(403) }
+  public static var rules: MessageRules { MessageRules(406) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__diagnose_request()
   }
@@ -596,7 +596,7 @@ extension DiagnoseRequest: @unsafe ProtobufCBacked {
 extension DiagnoseResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiagnoseResponse
   public static var typeName: String { "carillon.v1.DiagnoseResponse" }
-  public static var rules: MessageRules { MessageRules(404) }
+  public static var rules: MessageRules { MessageRules(407) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__diagnose_response()
   }
@@ -671,7 +671,7 @@ extension DiagnoseResponse: @unsafe ProtobufCBacked {
 extension SetLogLevelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SetLogLevelRequest
   public static var typeName: String { "carillon.v1.SetLogLevelRequest" }
-  public static var rules: MessageRules { MessageRules(405) }
+  public static var rules: MessageRules { MessageRules(408) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__set_log_level_request()
   }
@@ -720,7 +720,7 @@ extension SetLogLevelRequest: @unsafe ProtobufCBacked {
 extension CompactRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CompactRequest
   public static var typeName: String { "carillon.v1.CompactRequest" }
-  public static var rules: MessageRules { MessageRules(406) }
+  public static var rules: MessageRules { MessageRules(409) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__compact_request()
   }
@@ -759,7 +759,7 @@ extension CompactRequest: @unsafe ProtobufCBacked {
 extension CompactResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CompactResponse
   public static var typeName: String { "carillon.v1.CompactResponse" }
-  public static var rules: MessageRules { MessageRules(407) }
+  public static var rules: MessageRules { MessageRules(410) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__compact_response()
   }

@@ -37,6 +37,7 @@ extension Comments {
     carillon.v1.AccessService.DeleteTeam Deletes a team that has no jobs, together with its bindings. Its hosts no longer belong to it.
     carillon.v1.AccessService.DisableAccess Turns access control off. Tokens, bindings and audit events are kept.
     carillon.v1.AccessService.EnableAccess Turns access control on, and creates an admin with a token in the same atomic change.
+    carillon.v1.AccessService.Enrol Redeems a machine's ticket for a certificate, or renews the certificate of an enrolled worker. The call needs no other credentials, because a certificate is useless without its private key.
     carillon.v1.AccessService.ExchangeToken Creates a short-lived token for the user that an issuer's signed token or authorization code identifies. The call needs no other credentials. It fails with PERMISSION_DENIED if no binding names the user or one of the user's groups.
     carillon.v1.AccessService.GetAccessReport Lists the callers and workers that would be rejected if access control were turned on.
     carillon.v1.AccessService.GetDisplayNames Returns the names to show for principals, such as the creators of executions.
@@ -726,6 +727,11 @@ extension Comments {
     carillon.v1.EnqueueResponse.execution The ID of the new execution, or of the existing execution that holds the deduplication key.
     carillon.v1.EnqueueResponse.state The state of `execution`.
     carillon.v1.EnqueueResponse.warnings Human-readable warnings about the request.
+    carillon.v1.EnrolRequest.hosts The host names and IP addresses at which a node serves.
+    carillon.v1.EnrolRequest.public_key The machine's P-256 public key, as a DER-encoded SubjectPublicKeyInfo. Required.
+    carillon.v1.EnrolRequest.ticket The secret of the ticket. Leave it empty to renew the certificate of `public_key`.
+    carillon.v1.EnrolResponse.certificate The machine's certificate in PEM format.
+    carillon.v1.EnrolResponse.machine The machine that the key now belongs to.
     carillon.v1.Event A named record that a client, a handler or Carillon itself has published.
     carillon.v1.Event.causation The ID of the event or execution that caused this event.
     carillon.v1.Event.content_type The media type of `payload`. If it is empty, the payload is JSON.
@@ -1818,6 +1824,13 @@ extension Comments {
     carillon.v1.LogPolicy Limits the size of an attempt's log.
     carillon.v1.LogPolicy.limit_bytes The maximum size of an attempt's log, at least 1KiB. The cluster's limit also applies.	The cluster's limit is the setting `log_bytes_per_attempt`.
     carillon.v1.LogPolicy.overflow What happens when an attempt's output exceeds the maximum log size. Default: `truncate`.
+    carillon.v1.Machine What a credential says about the node or the workers that hold it.
+    carillon.v1.Machine.host The host of a worker that has no label `host`. The default is the worker's name.
+    carillon.v1.Machine.kind The kind of machine. Required.
+    carillon.v1.Machine.labels The labels of the workers. They cannot have others.
+    carillon.v1.Machine.name The name of the node, the worker or the pool. Required.
+    carillon.v1.Machine.replaces_live_member If true, a node's ticket can replace a member that is still running.
+    carillon.v1.Machine.ticket If true, the secret is a ticket, which only Enrol accepts, and only for one key. It is valid for an hour by default, and for at most a day. Redeeming it revokes the principal's other credentials.
     carillon.v1.MaintenanceService Backs up, diagnoses and maintains individual nodes.
     carillon.v1.MaintenanceService.Compact Rewrites a node's stored state to free the space of deleted records. The compaction continues even if the call ends first.
     carillon.v1.MaintenanceService.Diagnose Runs health checks on a node, and streams the findings.
@@ -2740,6 +2753,7 @@ extension Comments {
     carillon.v1.Token.expire_time Output only. When the token expires. It is absent for a certificate subject without a lifetime, because the certificate has its own expiry.
     carillon.v1.Token.fixed_expiry If true, the token expires at `expire_time` even if a connected worker uses it.
     carillon.v1.Token.id Output only. The unique ID of the token.
+    carillon.v1.Token.machine The machine that the credential belongs to. All workers of the principal then have its name and its labels.
     carillon.v1.Token.parent Output only. For a token that SignIn created, the ID of the token with which it expires at the latest. For a user of an issuer, the ID of the issuer.
     carillon.v1.Token.previous_expire_time Output only. When the previous secret expires, after a rotation.
     carillon.v1.Token.principal The name of the person or program that the token authenticates. Required. To tie the token to a user of an issuer, give `user:ISSUER/SUBJECT`.
@@ -2886,6 +2900,7 @@ extension Comments {
     carillon.v1.WhoAmIResponse.access_enabled Whether access control is on.
     carillon.v1.WhoAmIResponse.bindings The principal's bindings, including those of its groups.
     carillon.v1.WhoAmIResponse.display_name For a user of an issuer, the email address or name that the issuer reported.
+    carillon.v1.WhoAmIResponse.enrols_machines Whether the cluster has its own certificate authority, and can therefore enrol machines.
     carillon.v1.WhoAmIResponse.expire_time When the caller's credential expires.
     carillon.v1.WhoAmIResponse.means How the caller was authenticated: `token`, `certificate` or `loopback`. It is empty for the principal `anonymous`.
     carillon.v1.WhoAmIResponse.principal The caller's principal.

@@ -112,6 +112,7 @@ class Warning(_Message):
     OUTCOME_UNKNOWN: _b.int
     CHANGED_BY_UPGRADE: _b.int
     STEPS_START_AT_ONCE: _b.int
+    ACCESS_CONTROL_OFF: _b.int
     code: _b.int
     subjects: _containers.RepeatedScalarFieldContainer[_b.str]
     message: _b.str
@@ -521,6 +522,7 @@ class Token(_Message):
     display_name: _b.str
     create_time: _timestamp.Timestamp
     creator: _b.str
+    machine: _api.Machine
     def __init__(_self, *,
         id: _b.str | None = ...,
         principal: _b.str | None = ...,
@@ -534,6 +536,43 @@ class Token(_Message):
         display_name: _b.str | None = ...,
         create_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         creator: _b.str | None = ...,
+        machine: _api.Machine | _b.dict[_b.str, _t.Any] | None = ...,
+    ) -> None: ...
+class Machine(_Message):
+    Kind: _Enum
+    KIND_UNSPECIFIED: _b.int
+    NODE: _b.int
+    WORKER: _b.int
+    POOL: _b.int
+    kind: _b.int
+    name: _b.str
+    labels: _t.MutableMapping[_b.str, _b.str]
+    host: _b.str
+    ticket: _b.bool
+    replaces_live_member: _b.bool
+    def __init__(_self, *,
+        kind: _b.int | _b.str | None = ...,
+        name: _b.str | None = ...,
+        labels: _t.Mapping[_b.str, _b.str] | None = ...,
+        host: _b.str | None = ...,
+        ticket: _b.bool | None = ...,
+        replaces_live_member: _b.bool | None = ...,
+    ) -> None: ...
+class EnrolRequest(_Message):
+    ticket: _b.str
+    public_key: _b.bytes
+    hosts: _containers.RepeatedScalarFieldContainer[_b.str]
+    def __init__(_self, *,
+        ticket: _b.str | None = ...,
+        public_key: _b.bytes | None = ...,
+        hosts: _t.Iterable[_b.str] | None = ...,
+    ) -> None: ...
+class EnrolResponse(_Message):
+    certificate: _b.str
+    machine: _api.Machine
+    def __init__(_self, *,
+        certificate: _b.str | None = ...,
+        machine: _api.Machine | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 class CreateTokenRequest(_Message):
     token: _api.Token
@@ -871,6 +910,7 @@ class WhoAmIResponse(_Message):
     expire_time: _timestamp.Timestamp
     access_enabled: _b.bool
     display_name: _b.str
+    enrols_machines: _b.bool
     def __init__(_self, *,
         principal: _b.str | None = ...,
         means: _b.str | None = ...,
@@ -879,6 +919,7 @@ class WhoAmIResponse(_Message):
         expire_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         access_enabled: _b.bool | None = ...,
         display_name: _b.str | None = ...,
+        enrols_machines: _b.bool | None = ...,
     ) -> None: ...
 class EnableAccessRequest(_Message):
     principal: _b.str
@@ -7224,6 +7265,7 @@ class Status(_Message):
 
 class AccessService:
     CreateToken: _Method[CreateTokenRequest, CreateTokenResponse]
+    Enrol: _Method[EnrolRequest, EnrolResponse]
     ListTokens: _Method[ListTokensRequest, ListTokensResponse]
     RotateToken: _Method[RotateTokenRequest, CreateTokenResponse]
     RevokeToken: _Method[RevokeTokenRequest, _empty.Empty]

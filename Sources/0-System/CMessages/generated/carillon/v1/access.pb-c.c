@@ -13,6 +13,30 @@ void   carillon__v1__token__init
   static const Carillon__V1__Token init_value = CARILLON__V1__TOKEN__INIT;
   *message = init_value;
 }
+void   carillon__v1__machine__labels_entry__init
+                     (Carillon__V1__Machine__LabelsEntry         *message)
+{
+  static const Carillon__V1__Machine__LabelsEntry init_value = CARILLON__V1__MACHINE__LABELS_ENTRY__INIT;
+  *message = init_value;
+}
+void   carillon__v1__machine__init
+                     (Carillon__V1__Machine         *message)
+{
+  static const Carillon__V1__Machine init_value = CARILLON__V1__MACHINE__INIT;
+  *message = init_value;
+}
+void   carillon__v1__enrol_request__init
+                     (Carillon__V1__EnrolRequest         *message)
+{
+  static const Carillon__V1__EnrolRequest init_value = CARILLON__V1__ENROL_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__enrol_response__init
+                     (Carillon__V1__EnrolResponse         *message)
+{
+  static const Carillon__V1__EnrolResponse init_value = CARILLON__V1__ENROL_RESPONSE__INIT;
+  *message = init_value;
+}
 void   carillon__v1__create_token_request__init
                      (Carillon__V1__CreateTokenRequest         *message)
 {
@@ -361,7 +385,7 @@ void   carillon__v1__record_sync_request__init
   static const Carillon__V1__RecordSyncRequest init_value = CARILLON__V1__RECORD_SYNC_REQUEST__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor carillon__v1__token__field_descriptors[12] =
+static const ProtobufCFieldDescriptor carillon__v1__token__field_descriptors[13] =
 {
   {
     "id",
@@ -507,6 +531,18 @@ static const ProtobufCFieldDescriptor carillon__v1__token__field_descriptors[12]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "machine",
+    20,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Token, machine),
+    &carillon__v1__machine__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__token__field_indices_by_name[] = {
   10,   /* field[10] = create_time */
@@ -515,6 +551,7 @@ static const unsigned carillon__v1__token__field_indices_by_name[] = {
   2,   /* field[2] = expire_time */
   6,   /* field[6] = fixed_expiry */
   0,   /* field[0] = id */
+  12,   /* field[12] = machine */
   5,   /* field[5] = parent */
   4,   /* field[4] = previous_expire_time */
   1,   /* field[1] = principal */
@@ -529,7 +566,7 @@ static const ProtobufCIntRange carillon__v1__token__number_ranges[5 + 1] =
   { 6, 2 },
   { 9, 3 },
   { 19, 11 },
-  { 0, 12 }
+  { 0, 13 }
 };
 const ProtobufCMessageDescriptor carillon__v1__token__descriptor =
 {
@@ -539,11 +576,312 @@ const ProtobufCMessageDescriptor carillon__v1__token__descriptor =
   "Carillon__V1__Token",
   "carillon.v1",
   sizeof(Carillon__V1__Token),
-  12,
+  13,
   carillon__v1__token__field_descriptors,
   carillon__v1__token__field_indices_by_name,
   5,  carillon__v1__token__number_ranges,
   (ProtobufCMessageInit) carillon__v1__token__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__machine__labels_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Machine__LabelsEntry, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Machine__LabelsEntry, value),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__machine__labels_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange carillon__v1__machine__labels_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__machine__labels_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.Machine.LabelsEntry",
+  "LabelsEntry",
+  "Carillon__V1__Machine__LabelsEntry",
+  "carillon.v1",
+  sizeof(Carillon__V1__Machine__LabelsEntry),
+  2,
+  carillon__v1__machine__labels_entry__field_descriptors,
+  carillon__v1__machine__labels_entry__field_indices_by_name,
+  1,  carillon__v1__machine__labels_entry__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__machine__labels_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCEnumValue carillon__v1__machine__kind__enum_values_by_number[4] =
+{
+  { "KIND_UNSPECIFIED", "CARILLON__V1__MACHINE__KIND__KIND_UNSPECIFIED", 0 },
+  { "NODE", "CARILLON__V1__MACHINE__KIND__NODE", 1 },
+  { "WORKER", "CARILLON__V1__MACHINE__KIND__WORKER", 2 },
+  { "POOL", "CARILLON__V1__MACHINE__KIND__POOL", 3 },
+};
+static const ProtobufCIntRange carillon__v1__machine__kind__value_ranges[] = {
+{0, 0},{0, 4}
+};
+static const ProtobufCEnumValueIndex carillon__v1__machine__kind__enum_values_by_name[4] =
+{
+  { "KIND_UNSPECIFIED", 0 },
+  { "NODE", 1 },
+  { "POOL", 3 },
+  { "WORKER", 2 },
+};
+const ProtobufCEnumDescriptor carillon__v1__machine__kind__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "carillon.v1.Machine.Kind",
+  "Kind",
+  "Carillon__V1__Machine__Kind",
+  "carillon.v1",
+  4,
+  carillon__v1__machine__kind__enum_values_by_number,
+  4,
+  carillon__v1__machine__kind__enum_values_by_name,
+  1,
+  carillon__v1__machine__kind__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__machine__field_descriptors[6] =
+{
+  {
+    "kind",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Machine, kind),
+    &carillon__v1__machine__kind__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "name",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Machine, name),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "labels",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__Machine, n_labels),
+    offsetof(Carillon__V1__Machine, labels),
+    &carillon__v1__machine__labels_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "host",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Machine, host),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "ticket",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Machine, ticket),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "replaces_live_member",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Machine, replaces_live_member),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__machine__field_indices_by_name[] = {
+  3,   /* field[3] = host */
+  0,   /* field[0] = kind */
+  2,   /* field[2] = labels */
+  1,   /* field[1] = name */
+  5,   /* field[5] = replaces_live_member */
+  4,   /* field[4] = ticket */
+};
+static const ProtobufCIntRange carillon__v1__machine__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 6 }
+};
+const ProtobufCMessageDescriptor carillon__v1__machine__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.Machine",
+  "Machine",
+  "Carillon__V1__Machine",
+  "carillon.v1",
+  sizeof(Carillon__V1__Machine),
+  6,
+  carillon__v1__machine__field_descriptors,
+  carillon__v1__machine__field_indices_by_name,
+  1,  carillon__v1__machine__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__machine__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__enrol_request__field_descriptors[3] =
+{
+  {
+    "ticket",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__EnrolRequest, ticket),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "public_key",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__EnrolRequest, public_key),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "hosts",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__EnrolRequest, n_hosts),
+    offsetof(Carillon__V1__EnrolRequest, hosts),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__enrol_request__field_indices_by_name[] = {
+  2,   /* field[2] = hosts */
+  1,   /* field[1] = public_key */
+  0,   /* field[0] = ticket */
+};
+static const ProtobufCIntRange carillon__v1__enrol_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor carillon__v1__enrol_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.EnrolRequest",
+  "EnrolRequest",
+  "Carillon__V1__EnrolRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__EnrolRequest),
+  3,
+  carillon__v1__enrol_request__field_descriptors,
+  carillon__v1__enrol_request__field_indices_by_name,
+  1,  carillon__v1__enrol_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__enrol_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__enrol_response__field_descriptors[2] =
+{
+  {
+    "certificate",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__EnrolResponse, certificate),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "machine",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__EnrolResponse, machine),
+    &carillon__v1__machine__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__enrol_response__field_indices_by_name[] = {
+  0,   /* field[0] = certificate */
+  1,   /* field[1] = machine */
+};
+static const ProtobufCIntRange carillon__v1__enrol_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__enrol_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.EnrolResponse",
+  "EnrolResponse",
+  "Carillon__V1__EnrolResponse",
+  "carillon.v1",
+  sizeof(Carillon__V1__EnrolResponse),
+  2,
+  carillon__v1__enrol_response__field_descriptors,
+  carillon__v1__enrol_response__field_indices_by_name,
+  1,  carillon__v1__enrol_response__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__enrol_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__create_token_request__field_descriptors[4] =
@@ -2946,7 +3284,7 @@ const ProtobufCMessageDescriptor carillon__v1__who_am_irequest__descriptor =
   (ProtobufCMessageInit) carillon__v1__who_am_irequest__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__who_am_iresponse__field_descriptors[7] =
+static const ProtobufCFieldDescriptor carillon__v1__who_am_iresponse__field_descriptors[8] =
 {
   {
     "principal",
@@ -3032,11 +3370,24 @@ static const ProtobufCFieldDescriptor carillon__v1__who_am_iresponse__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "enrols_machines",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__WhoAmIResponse, enrols_machines),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__who_am_iresponse__field_indices_by_name[] = {
   5,   /* field[5] = access_enabled */
   3,   /* field[3] = bindings */
   6,   /* field[6] = display_name */
+  7,   /* field[7] = enrols_machines */
   4,   /* field[4] = expire_time */
   1,   /* field[1] = means */
   0,   /* field[0] = principal */
@@ -3045,7 +3396,7 @@ static const unsigned carillon__v1__who_am_iresponse__field_indices_by_name[] = 
 static const ProtobufCIntRange carillon__v1__who_am_iresponse__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor carillon__v1__who_am_iresponse__descriptor =
 {
@@ -3055,7 +3406,7 @@ const ProtobufCMessageDescriptor carillon__v1__who_am_iresponse__descriptor =
   "Carillon__V1__WhoAmIResponse",
   "carillon.v1",
   sizeof(Carillon__V1__WhoAmIResponse),
-  7,
+  8,
   carillon__v1__who_am_iresponse__field_descriptors,
   carillon__v1__who_am_iresponse__field_indices_by_name,
   1,  carillon__v1__who_am_iresponse__number_ranges,

@@ -22,6 +22,10 @@ PROTOBUF_C__BEGIN_DECLS
 #include "google/protobuf/timestamp.pb-c.h"
 
 typedef struct Carillon__V1__Token Carillon__V1__Token;
+typedef struct Carillon__V1__Machine Carillon__V1__Machine;
+typedef struct Carillon__V1__Machine__LabelsEntry Carillon__V1__Machine__LabelsEntry;
+typedef struct Carillon__V1__EnrolRequest Carillon__V1__EnrolRequest;
+typedef struct Carillon__V1__EnrolResponse Carillon__V1__EnrolResponse;
 typedef struct Carillon__V1__CreateTokenRequest Carillon__V1__CreateTokenRequest;
 typedef struct Carillon__V1__CreateTokenResponse Carillon__V1__CreateTokenResponse;
 typedef struct Carillon__V1__ListTokensRequest Carillon__V1__ListTokensRequest;
@@ -84,6 +88,13 @@ typedef struct Carillon__V1__RecordSyncRequest Carillon__V1__RecordSyncRequest;
 
 /* --- enums --- */
 
+typedef enum _Carillon__V1__Machine__Kind {
+  CARILLON__V1__MACHINE__KIND__KIND_UNSPECIFIED = 0,
+  CARILLON__V1__MACHINE__KIND__NODE = 1,
+  CARILLON__V1__MACHINE__KIND__WORKER = 2,
+  CARILLON__V1__MACHINE__KIND__POOL = 3
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__MACHINE__KIND)
+} Carillon__V1__Machine__Kind;
 
 /* --- messages --- */
 
@@ -102,10 +113,62 @@ struct  Carillon__V1__Token
   ProtobufCBinaryData display_name;
   Google__Protobuf__Timestamp *create_time;
   ProtobufCBinaryData creator;
+  Carillon__V1__Machine *machine;
 };
 #define CARILLON__V1__TOKEN__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__token__descriptor) \
-    , {0,NULL}, {0,NULL}, NULL, {0,NULL}, NULL, {0,NULL}, 0, 0, NULL, {0,NULL}, NULL, {0,NULL} }
+    , {0,NULL}, {0,NULL}, NULL, {0,NULL}, NULL, {0,NULL}, 0, 0, NULL, {0,NULL}, NULL, {0,NULL}, NULL }
+
+
+struct  Carillon__V1__Machine__LabelsEntry
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData key;
+  ProtobufCBinaryData value;
+};
+#define CARILLON__V1__MACHINE__LABELS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__machine__labels_entry__descriptor) \
+    , {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__Machine
+{
+  ProtobufCMessage base;
+  Carillon__V1__Machine__Kind kind;
+  ProtobufCBinaryData name;
+  size_t n_labels;
+  Carillon__V1__Machine__LabelsEntry **labels;
+  ProtobufCBinaryData host;
+  protobuf_c_boolean ticket;
+  protobuf_c_boolean replaces_live_member;
+};
+#define CARILLON__V1__MACHINE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__machine__descriptor) \
+    , CARILLON__V1__MACHINE__KIND__KIND_UNSPECIFIED, {0,NULL}, 0,NULL, {0,NULL}, 0, 0 }
+
+
+struct  Carillon__V1__EnrolRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData ticket;
+  ProtobufCBinaryData public_key;
+  size_t n_hosts;
+  ProtobufCBinaryData *hosts;
+};
+#define CARILLON__V1__ENROL_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__enrol_request__descriptor) \
+    , {0,NULL}, {0,NULL}, 0,NULL }
+
+
+struct  Carillon__V1__EnrolResponse
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData certificate;
+  Carillon__V1__Machine *machine;
+};
+#define CARILLON__V1__ENROL_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__enrol_response__descriptor) \
+    , {0,NULL}, NULL }
 
 
 struct  Carillon__V1__CreateTokenRequest
@@ -561,10 +624,11 @@ struct  Carillon__V1__WhoAmIResponse
   Google__Protobuf__Timestamp *expire_time;
   protobuf_c_boolean access_enabled;
   ProtobufCBinaryData display_name;
+  protobuf_c_boolean enrols_machines;
 };
 #define CARILLON__V1__WHO_AM_IRESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__who_am_iresponse__descriptor) \
-    , {0,NULL}, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, 0,NULL, NULL, 0, {0,NULL} }
+    , {0,NULL}, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, 0,NULL, NULL, 0, {0,NULL}, 0 }
 
 
 struct  Carillon__V1__EnableAccessRequest
@@ -904,6 +968,18 @@ struct  Carillon__V1__RecordSyncRequest
 /* Carillon__V1__Token methods */
 void   carillon__v1__token__init
                      (Carillon__V1__Token         *message);
+/* Carillon__V1__Machine__LabelsEntry methods */
+void   carillon__v1__machine__labels_entry__init
+                     (Carillon__V1__Machine__LabelsEntry         *message);
+/* Carillon__V1__Machine methods */
+void   carillon__v1__machine__init
+                     (Carillon__V1__Machine         *message);
+/* Carillon__V1__EnrolRequest methods */
+void   carillon__v1__enrol_request__init
+                     (Carillon__V1__EnrolRequest         *message);
+/* Carillon__V1__EnrolResponse methods */
+void   carillon__v1__enrol_response__init
+                     (Carillon__V1__EnrolResponse         *message);
 /* Carillon__V1__CreateTokenRequest methods */
 void   carillon__v1__create_token_request__init
                      (Carillon__V1__CreateTokenRequest         *message);
@@ -1082,6 +1158,18 @@ void   carillon__v1__record_sync_request__init
 
 typedef void (*Carillon__V1__Token_Closure)
                  (const Carillon__V1__Token *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__Machine__LabelsEntry_Closure)
+                 (const Carillon__V1__Machine__LabelsEntry *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__Machine_Closure)
+                 (const Carillon__V1__Machine *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__EnrolRequest_Closure)
+                 (const Carillon__V1__EnrolRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__EnrolResponse_Closure)
+                 (const Carillon__V1__EnrolResponse *message,
                   void *closure_data);
 typedef void (*Carillon__V1__CreateTokenRequest_Closure)
                  (const Carillon__V1__CreateTokenRequest *message,
@@ -1264,6 +1352,11 @@ typedef void (*Carillon__V1__RecordSyncRequest_Closure)
 /* --- descriptors --- */
 
 extern const ProtobufCMessageDescriptor carillon__v1__token__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__machine__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__machine__labels_entry__descriptor;
+extern const ProtobufCEnumDescriptor    carillon__v1__machine__kind__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__enrol_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__enrol_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__create_token_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__create_token_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_tokens_request__descriptor;

@@ -205,6 +205,12 @@ void   carillon__internal__v1__join_request__init
   static const Carillon__Internal__V1__JoinRequest init_value = CARILLON__INTERNAL__V1__JOIN_REQUEST__INIT;
   *message = init_value;
 }
+void   carillon__internal__v1__join_response__node_keys_entry__init
+                     (Carillon__Internal__V1__JoinResponse__NodeKeysEntry         *message)
+{
+  static const Carillon__Internal__V1__JoinResponse__NodeKeysEntry init_value = CARILLON__INTERNAL__V1__JOIN_RESPONSE__NODE_KEYS_ENTRY__INIT;
+  *message = init_value;
+}
 void   carillon__internal__v1__join_response__init
                      (Carillon__Internal__V1__JoinResponse         *message)
 {
@@ -2908,7 +2914,58 @@ const ProtobufCMessageDescriptor carillon__internal__v1__join_request__descripto
   (ProtobufCMessageInit) carillon__internal__v1__join_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__internal__v1__join_response__field_descriptors[9] =
+static const ProtobufCFieldDescriptor carillon__internal__v1__join_response__node_keys_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__Internal__V1__JoinResponse__NodeKeysEntry, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__Internal__V1__JoinResponse__NodeKeysEntry, value),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__internal__v1__join_response__node_keys_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange carillon__internal__v1__join_response__node_keys_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__internal__v1__join_response__node_keys_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.internal.v1.JoinResponse.NodeKeysEntry",
+  "NodeKeysEntry",
+  "Carillon__Internal__V1__JoinResponse__NodeKeysEntry",
+  "carillon.internal.v1",
+  sizeof(Carillon__Internal__V1__JoinResponse__NodeKeysEntry),
+  2,
+  carillon__internal__v1__join_response__node_keys_entry__field_descriptors,
+  carillon__internal__v1__join_response__node_keys_entry__field_indices_by_name,
+  1,  carillon__internal__v1__join_response__node_keys_entry__number_ranges,
+  (ProtobufCMessageInit) carillon__internal__v1__join_response__node_keys_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__internal__v1__join_response__field_descriptors[13] =
 {
   {
     "cluster_high",
@@ -3018,22 +3075,74 @@ static const ProtobufCFieldDescriptor carillon__internal__v1__join_response__fie
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "node_keys",
+    10,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__Internal__V1__JoinResponse, n_node_keys),
+    offsetof(Carillon__Internal__V1__JoinResponse, node_keys),
+    &carillon__internal__v1__join_response__node_keys_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "access_revision",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__Internal__V1__JoinResponse, access_revision),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "secret_keys",
+    12,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__Internal__V1__JoinResponse, secret_keys),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "authority_key",
+    13,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__Internal__V1__JoinResponse, authority_key),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__internal__v1__join_response__field_indices_by_name[] = {
+  10,   /* field[10] = access_revision */
   7,   /* field[7] = address */
   8,   /* field[8] = address_index */
+  12,   /* field[12] = authority_key */
   0,   /* field[0] = cluster_high */
   1,   /* field[1] = cluster_low */
   6,   /* field[6] = cluster_name */
   4,   /* field[4] = leader */
   2,   /* field[2] = node */
+  9,   /* field[9] = node_keys */
   3,   /* field[3] = peers */
+  11,   /* field[11] = secret_keys */
   5,   /* field[5] = term */
 };
 static const ProtobufCIntRange carillon__internal__v1__join_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 9 }
+  { 0, 13 }
 };
 const ProtobufCMessageDescriptor carillon__internal__v1__join_response__descriptor =
 {
@@ -3043,7 +3152,7 @@ const ProtobufCMessageDescriptor carillon__internal__v1__join_response__descript
   "Carillon__Internal__V1__JoinResponse",
   "carillon.internal.v1",
   sizeof(Carillon__Internal__V1__JoinResponse),
-  9,
+  13,
   carillon__internal__v1__join_response__field_descriptors,
   carillon__internal__v1__join_response__field_indices_by_name,
   1,  carillon__internal__v1__join_response__number_ranges,

@@ -49,6 +49,7 @@ typedef struct Carillon__Internal__V1__SnapshotProgress Carillon__Internal__V1__
 typedef struct Carillon__Internal__V1__PeerAddress Carillon__Internal__V1__PeerAddress;
 typedef struct Carillon__Internal__V1__JoinRequest Carillon__Internal__V1__JoinRequest;
 typedef struct Carillon__Internal__V1__JoinResponse Carillon__Internal__V1__JoinResponse;
+typedef struct Carillon__Internal__V1__JoinResponse__NodeKeysEntry Carillon__Internal__V1__JoinResponse__NodeKeysEntry;
 
 
 /* --- enums --- */
@@ -565,6 +566,17 @@ struct  Carillon__Internal__V1__JoinRequest
     , {0,NULL}, {0,NULL}, 0, 0, 0, {0,NULL}, {0,NULL}, 0, 0, 0, 0, 0, 0 }
 
 
+struct  Carillon__Internal__V1__JoinResponse__NodeKeysEntry
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData key;
+  ProtobufCBinaryData value;
+};
+#define CARILLON__INTERNAL__V1__JOIN_RESPONSE__NODE_KEYS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__internal__v1__join_response__node_keys_entry__descriptor) \
+    , {0,NULL}, {0,NULL} }
+
+
 struct  Carillon__Internal__V1__JoinResponse
 {
   ProtobufCMessage base;
@@ -578,10 +590,15 @@ struct  Carillon__Internal__V1__JoinResponse
   ProtobufCBinaryData cluster_name;
   ProtobufCBinaryData address;
   uint64_t address_index;
+  size_t n_node_keys;
+  Carillon__Internal__V1__JoinResponse__NodeKeysEntry **node_keys;
+  uint64_t access_revision;
+  ProtobufCBinaryData secret_keys;
+  ProtobufCBinaryData authority_key;
 };
 #define CARILLON__INTERNAL__V1__JOIN_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__internal__v1__join_response__descriptor) \
-    , 0, 0, 0, 0,NULL, 0, 0, {0,NULL}, {0,NULL}, 0 }
+    , 0, 0, 0, 0,NULL, 0, 0, {0,NULL}, {0,NULL}, 0, 0,NULL, 0, {0,NULL}, {0,NULL} }
 
 
 /* Carillon__Internal__V1__PulseMessage methods */
@@ -683,6 +700,9 @@ void   carillon__internal__v1__peer_address__init
 /* Carillon__Internal__V1__JoinRequest methods */
 void   carillon__internal__v1__join_request__init
                      (Carillon__Internal__V1__JoinRequest         *message);
+/* Carillon__Internal__V1__JoinResponse__NodeKeysEntry methods */
+void   carillon__internal__v1__join_response__node_keys_entry__init
+                     (Carillon__Internal__V1__JoinResponse__NodeKeysEntry         *message);
 /* Carillon__Internal__V1__JoinResponse methods */
 void   carillon__internal__v1__join_response__init
                      (Carillon__Internal__V1__JoinResponse         *message);
@@ -787,6 +807,9 @@ typedef void (*Carillon__Internal__V1__PeerAddress_Closure)
 typedef void (*Carillon__Internal__V1__JoinRequest_Closure)
                  (const Carillon__Internal__V1__JoinRequest *message,
                   void *closure_data);
+typedef void (*Carillon__Internal__V1__JoinResponse__NodeKeysEntry_Closure)
+                 (const Carillon__Internal__V1__JoinResponse__NodeKeysEntry *message,
+                  void *closure_data);
 typedef void (*Carillon__Internal__V1__JoinResponse_Closure)
                  (const Carillon__Internal__V1__JoinResponse *message,
                   void *closure_data);
@@ -830,6 +853,7 @@ extern const ProtobufCMessageDescriptor carillon__internal__v1__snapshot_progres
 extern const ProtobufCMessageDescriptor carillon__internal__v1__peer_address__descriptor;
 extern const ProtobufCMessageDescriptor carillon__internal__v1__join_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__internal__v1__join_response__descriptor;
+extern const ProtobufCMessageDescriptor carillon__internal__v1__join_response__node_keys_entry__descriptor;
 
 PROTOBUF_C__END_DECLS
 
