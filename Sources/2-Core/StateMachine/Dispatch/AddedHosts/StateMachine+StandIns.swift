@@ -96,14 +96,17 @@ extension StateMachine {
     return copy
   }
 
-  /// A worker on an added host is there for that host's own work. It gets the keys and commands of
-  /// others only if their `worker_selector` asks for that, or if no other worker can take them.
+  /// A worker on an added host, or one that takes only selected work, is there for its host's own work. It
+  /// gets the keys and commands of others only if their `worker_selector` asks for that, or if no other
+  /// worker can take them.
   private func isSpared(_ session: SessionState, from host: AddedHost, _ kind: ReadyIndex.KindName)
     -> Bool
   {
-    !session.hostLabels.isEmpty && host.workerSelector == nil
+    (!session.hostLabels.isEmpty || session.takesOnlySelected(at: version))
+      && host.workerSelector == nil
       && sessions.withoutHostLabels.contains {
-        sessions[$0].requestsWork && standIn($0, running: kind, on: host) != nil
+        sessions[$0].requestsWork && !sessions[$0].takesOnlySelected(at: version)
+          && standIn($0, running: kind, on: host) != nil
       }
   }
 

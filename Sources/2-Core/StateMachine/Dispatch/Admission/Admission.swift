@@ -111,6 +111,7 @@ enum Admission {
       of: machine.executions[slot].version, machine.executions[slot].placement)
     if machine.jobs[version: version].requirements?.isEmpty(at: machine.version) == false
       || machine.executions[slot].placement != nil || machine.sessions[index].availability != .open
+      || machine.sessions[index].takesOnlySelected(at: machine.version)
     {
       let kind = kind(of: slot, in: machine)
       guard machine.remoteMaintenance(holding: kind) == nil else { return false }
@@ -289,6 +290,7 @@ extension SessionState {
   /// A command without a module is self-contained, so the worker's list of handlers does not apply
   /// to it. Nor does the list of a worker that runs only launchers, which matches nothing.
   func runs(_ kind: ReadyIndex.KindName, from queue: String, at version: UInt32) -> Bool {
+    if ignores(kind, at: version) { return false }
     let isLoose =
       kind.requirements?.isCommand == true
       && (kind.module.isEmpty || runsOnlyLaunchers(at: version))

@@ -29,7 +29,7 @@ extension StateMachine {
   public func readyWork(
     for free: inout FreeSessions, limit: Int, takesTurns: Bool = false, now: Instant = .epoch
   ) -> [GrantCommand.Pair] {
-    free.update(sessions, access)
+    free.update(sessions, access, at: version)
     guard free.room > 0, Admission.waitReason(ofAllIn: self) == nil else { return [] }
     var demanding: [Int32] = []
     free.placements.validate(for: self)

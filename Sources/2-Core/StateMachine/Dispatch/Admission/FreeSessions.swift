@@ -25,8 +25,9 @@ public struct FreeSessions: Sendable {
     /// Nil if the session may serve everything.
     var rights: AccessRights?
     var owners: HostOwners?
-    /// A session on a host in maintenance gets work only through the placement cache.
-    var isInService: Bool
+    /// False if the session gets work only through the placement cache, because its host is in
+    /// maintenance or it takes only the jobs that select it.
+    var takesPlainWork: Bool
   }
 
   struct Group: Sendable {
@@ -62,6 +63,7 @@ public struct FreeSessions: Sendable {
   /// Sessions whose credits have changed since `update`.
   private var changed: Set<RecordID> = []
   private var seen: (changes: Int, access: UInt64)?
+  private var version: UInt32 = 0
   private var grants: UInt64 = 0
 
   public init() {}
@@ -93,9 +95,10 @@ public struct FreeSessions: Sendable {
     }
   }
 
-  /// Brings the index up to date with the state. The index is rebuilt if rights have changed, if it
-  /// has fallen far behind, or if most groups belong to sessions that have ended.
-  mutating func update(_ sessions: SessionTable, _ access: AccessTable) {
+  /// Brings the index up to date with the state. The index is rebuilt if rights or the machine version
+  /// have changed, if it has fallen far behind, or if most groups belong to sessions that have ended.
+  mutating func update(_ sessions: SessionTable, _ access: AccessTable, at version: UInt32) {
+    if version != self.version { (self.version, seen) = (version, nil) }
     defer { (seen, changed) = ((sessions.changes.count, access.revision), []) }
     guard let seen, seen.access == access.revision, groups.count <= 2 * members.count + 64,
       sessions.changes.insert(since: seen.changes, into: &changed)
@@ -127,7 +130,7 @@ public struct FreeSessions: Sendable {
     let profile = Profile(
       queues: session.queues, handlers: session.handlers, runtimes: session.runtimes,
       rights: rights, owners: access.teams.isEmpty ? nil : access.teams.hosts[session.hostLabel],
-      isInService: session.availability == .open)
+      takesPlainWork: session.availability == .open && !session.takesOnlySelected(at: version))
     if members[index].group.map({ groups[$0].profile != profile }) ?? true {
       set(room: 0, at: index)
       members[index].group = group(with: profile)
@@ -140,7 +143,7 @@ public struct FreeSessions: Sendable {
     let group = groups.count
     groups.append(Group(profile: profile))
     byProfile[profile] = group
-    guard profile.isInService else { return group }
+    guard profile.takesPlainWork else { return group }
     if profile.queues.isEmpty { byQueue[nil, default: []].append(group) }
     for queue in profile.queues where byQueue[queue]?.last != group {
       byQueue[queue, default: []].append(group)

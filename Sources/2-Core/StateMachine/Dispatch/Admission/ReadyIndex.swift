@@ -16,6 +16,8 @@ struct ReadyIndex: Sendable {
     var isSuspect = false
     var ignoresWindows = false
     var outlastsDrain = false
+    /// Set only in a search for hosts, such as those of a run on all hosts. No execution has such a kind.
+    var selectsEveryWorker = false
 
     /// Whether sessions must be considered one by one, instead of in groups.
     var isDemanding: Bool { requirements != nil || isSuspect || ignoresWindows || outlastsDrain }

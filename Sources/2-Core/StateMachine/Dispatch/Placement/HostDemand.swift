@@ -35,7 +35,8 @@ extension StateMachine {
       let target = jobs[version: version].definition.policy.flow?.value.target ?? Target()
       let count = target.mode == .all ? .max : target.mode == .count ? Int(target.count) : outer
       func add(_ rule: PlacementRule?, _ count: Int) {
-        let kind = jobs.kindName(version, queue, rule)
+        var kind = jobs.kindName(version, queue, rule)
+        kind.selectsEveryWorker = count > 1 || target.isSpread
         found.append(
           HostDemand(kind: count > 1 ? onManyHosts(kind, of: version) : kind, hosts: count))
       }

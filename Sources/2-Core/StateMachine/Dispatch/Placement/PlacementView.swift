@@ -6,6 +6,7 @@ extension Rendering {
   /// does, or if there are no requirements.
   static func unmet(_ kind: ReadyIndex.KindName, in machine: StateMachine) -> String? {
     if let problem = machine.boundaryProblem(of: kind) { return problem }
+    if let problem = unselected(kind, in: machine) { return problem }
     guard let requirements = kind.requirements, !requirements.isEmpty(at: machine.version),
       machine.version.follows(.workerCapabilities)
     else {
@@ -17,7 +18,9 @@ extension Rendering {
     for session in machine.workers(for: kind) {
       let gap = requirements.gap(of: session, at: machine.version)
       guard gap != .labels, session.silentSince == nil else { continue }
-      if !session.runs(kind, from: queue, at: machine.version), !session.isStandIn || gap == nil {
+      if !session.runs(kind.onEveryWorker, from: queue, at: machine.version),
+        !session.isStandIn || gap == nil
+      {
         hasUninterested = true
       } else if let gap {
         // A worker that is meant for other jobs explains the least.
@@ -52,11 +55,15 @@ extension Rendering {
     ofJob job: Int32, queue: Int32? = nil, _ rule: PlacementRule? = nil, in machine: StateMachine
   ) -> String? {
     let version = machine.jobs[job: job].current
+    let queue = queue ?? machine.jobs[version: version].queue
+    if let cause = unselected(version: version, queue: queue, rule, in: machine) {
+      return "executions will wait, because \(cause)"
+    }
     guard
       rule != nil
         || machine.jobs[version: version].requirements?.isEmpty(at: machine.version) == false
     else { return nil }
-    let kind = machine.jobs.kindName(version, queue ?? machine.jobs[version: version].queue, rule)
+    let kind = machine.jobs.kindName(version, queue, rule).onEveryWorker
     let unknown = unknownHosts(in: kind, machine).first
     // Steps that run other jobs need only a matching host, whatever its workers serve.
     if let flow = machine.flowDefinition(of: job), !flow.steps.isEmpty, !flow.hasCommands,

@@ -54,7 +54,7 @@ extension StateMachine {
     guard jobs[version: current].runsAtBoot, jobs[version: current].definition.isEnabled,
       !isWatched(job: job)
     else { return nil }
-    return jobs.kindName(current, jobs[version: current].queue, nil)
+    return jobs.kindName(current, jobs[version: current].queue, nil).onEveryWorker
   }
 
   /// The command of a connection test. Its result is a `HostReport`.

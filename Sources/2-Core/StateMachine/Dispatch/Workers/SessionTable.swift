@@ -183,6 +183,12 @@ struct SessionTable: Sendable {
   /// Call this when the hosts that the sessions can serve have changed.
   mutating func placementsChanged() { revision += 1 }
 
+  /// Whether any session may take only the work that selects it.
+  var hasOnlySelected: Bool {
+    let label = SessionState.onlySelected
+    return !byLabel.sessions(withOneOf: [LabelIndex.key(label.key, label.value)]).isEmpty
+  }
+
   var withoutHostLabels: some Sequence<Int> {
     byLabel.sessions(withOneOf: [LabelIndex.noHostLabels]).lazy.compactMap(index(of:))
   }

@@ -44,7 +44,7 @@ extension StateMachine {
       queue: executions[slot].queue, module: module, handler: handler, runtime: nil,
       requirements: job.requirements(
         with: unboundPlacement(of: slot) ?? executions[slot].placement),
-      isSuspect: false, ignoresWindows: false)
+      selectsEveryWorker: sharesMachine(index, with: slot))
     let queue = queues[kind.queue].name
     return sessions[index].canRun(kind, from: queue, at: version)
       && access.rights(of: sessions[index].principal)

@@ -98,7 +98,7 @@ extension StateMachine {
     }
     func isSelected(_ session: SessionState) -> Bool {
       (session.queues.isEmpty || session.queues.contains(queue))
-        && selectors.allSatisfy { $0.matches(session) }
+        && selectors.allSatisfy { $0.matches(session) } && !session.ignores(kind, at: version)
     }
     let present = Array(workers(for: kind)).filter(isSelected)
     let departed = flows.departed.sessionsIfFew.filter {

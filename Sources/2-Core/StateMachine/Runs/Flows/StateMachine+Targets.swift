@@ -30,7 +30,8 @@ extension StateMachine {
   /// Returns the work that a search is for. Unnamed added hosts are included only if all the work that
   /// would run there consists of commands.
   func kind(of search: HostSearch) -> ReadyIndex.KindName {
-    let kind = jobs.kindName(search.version, search.queue, search.placement)
+    var kind = jobs.kindName(search.version, search.queue, search.placement)
+    kind.selectsEveryWorker = search.isFleet
     guard search.isFleet, case let wide = onManyHosts(kind, of: search.version), wide != kind
     else { return kind }
     let steps = jobs[version: search.version].definition.steps

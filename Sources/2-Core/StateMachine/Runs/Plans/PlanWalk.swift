@@ -181,7 +181,8 @@ struct PlanWalk {
     let subject = path.isEmpty ? "the run" : "'\(path)'"
     if part.target != nil {
       guard fleets <= Self.maxFleets else { return }
-      let cause = Rendering.unmet(kind, in: machine) ?? "too few hosts match its target"
+      let cause =
+        Rendering.unmet(kind.onEveryWorker, in: machine) ?? "too few hosts match its target"
       plan.warnings.append("\(subject) would fail now, because \(cause)")
     } else if part.kind == .children, !part.options.staysOnHost,
       let cause = Rendering.unmet(kind, in: machine)
