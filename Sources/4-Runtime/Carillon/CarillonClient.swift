@@ -22,12 +22,17 @@ public final class CarillonClient: Sendable {
   /// Creates a client, which connects in the background and learns the addresses of the other nodes.
   ///
   /// - Parameter endpoints: a comma-separated list of one or more nodes as `host:port`. The default
-  ///   is the environment variable `CARILLON_ENDPOINTS`.
-  public init(_ endpoints: String? = nil, options: ConnectionOptions = ConnectionOptions())
-    async throws
+  ///   is the environment variable `CARILLON_ENDPOINTS`, or else the addresses of the newest saved login.
+  public convenience init(
+    _ endpoints: String? = nil, options: ConnectionOptions = ConnectionOptions()
+  ) async throws {
+    let (addresses, resolved) = try await options.resolve(endpoints)
+    try await self.init(addresses, resolved, options)
+  }
+
+  init(_ addresses: [Address], _ resolved: ClientOptions, _ options: ConnectionOptions) async throws
   {
-    let (addresses, resolved) = try options.resolve(endpoints)
-    self.endpoints = addresses.map(\.description).joined(separator: ", ")
+    endpoints = addresses.map(\.description).joined(separator: ", ")
     timeout = TimeSpan(options.timeout)
     logger = options.logger
     base = try await Client.connect(

@@ -39,7 +39,7 @@ public struct CarillonWorker: Sendable {
   /// Creates a worker without handlers.
   ///
   /// - Parameter endpoints: a comma-separated list of one or more nodes as `host:port`. The default
-  ///   is the environment variable `CARILLON_ENDPOINTS`.
+  ///   is the environment variable `CARILLON_ENDPOINTS`, or else the addresses of the newest saved login.
   public init(_ endpoints: String? = nil, options: ConnectionOptions = ConnectionOptions()) {
     self.endpoints = endpoints
     self.options = options
@@ -85,8 +85,23 @@ public struct CarillonWorker: Sendable {
     guard !handlers.isEmpty else {
       throw CarillonError(invalid: "the worker has no handlers: call 'handle' before 'run'")
     }
-    let (addresses, resolved) = try options.resolve(endpoints)
-    let client = try await CarillonClient(endpoints, options: options)
+    var (addresses, resolved) = try await options.resolve(endpoints)
+    var refusal = try await serve(addresses, resolved, concurrency: concurrency)
+    if refusal?.code == .unauthenticated, resolved.token == nil {
+      // The cluster may have been founded, and its login saved, while the worker was waiting for it.
+      (addresses, resolved) = try await options.resolve(endpoints)
+      if resolved.token != nil {
+        refusal = try await serve(addresses, resolved, concurrency: concurrency)
+      }
+    }
+    if let refusal { throw CarillonError(refusal) }
+  }
+
+  /// Returns the cluster's rejection of the first session, or nil after a drain.
+  private func serve(_ addresses: [Address], _ resolved: ClientOptions, concurrency: Int)
+    async throws -> Failure?
+  {
+    let client = try await CarillonClient(addresses, resolved, options)
     let hello = Hello(
       name: name, version: Release.version, queues: queues, capacity: UInt32(concurrency),
       labels: labels.sorted { $0.key < $1.key }.map { Label($0.key, $0.value) })
@@ -120,7 +135,7 @@ public struct CarillonWorker: Sendable {
       eventLoop.execute { worker.value?.drain(within: TimeSpan(drainTime)) }
     }
     await client.close()
-    if let refusal { throw CarillonError(refusal) }
+    return refusal
   }
 
   /// This is separate from the program's other event loops, so that they cannot delay a heartbeat.

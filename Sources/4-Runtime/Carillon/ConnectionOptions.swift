@@ -3,12 +3,16 @@ import Client
 import FoundationEssentials
 import GRPC
 public import Logging
+import NIOCore
+import NIOPosix
 import Units
 
 /// The settings with which a client or worker connects to its cluster. A nil value is read from the
-/// same environment variable that `clusterctl` uses.
+/// same environment variable that `clusterctl` uses. Without a token or a client certificate, the
+/// user's saved login for the cluster is used, except inside a job.
 public struct ConnectionOptions: Sendable {
-  /// The path of the CA certificate file (`CARILLON_TLS_AUTHORITY`). Without one, TLS is not used.
+  /// The path of the CA certificate file (`CARILLON_TLS_AUTHORITY`). Without one, TLS is used only
+  /// with a saved login.
   public var authority: String?
   /// The path of the client certificate file (`CARILLON_TLS_CERTIFICATE`).
   public var certificate: String?
@@ -32,18 +36,28 @@ public struct ConnectionOptions: Sendable {
     self.timeout = timeout
   }
 
-  /// Validates the options, and reads the files that they name.
-  func resolve(_ endpoints: String?) throws -> ([Address], ClientOptions) {
-    let list = endpoints ?? ProcessInfo.processInfo.environment["CARILLON_ENDPOINTS"] ?? ""
-    let addresses = try list.split { $0 == "," || $0.isWhitespace }.map {
+  /// Validates the options, reads the files that they name, and selects the saved login.
+  func resolve(_ endpoints: String?) async throws -> ([Address], ClientOptions) {
+    let variables = ProcessInfo.processInfo.environment
+    // Inside a job, this variable holds the fencing token, which is a number.
+    let logins = UInt64(variables["CARILLON_TOKEN"] ?? "") == nil ? Logins.ofUser : nil
+    let list = endpoints ?? variables["CARILLON_ENDPOINTS"] ?? ""
+    var addresses = try list.split { $0 == "," || $0.isWhitespace }.map {
       guard let address = Address(String($0)) else {
         throw CarillonError(invalid: "invalid endpoint '\($0)': use host:port")
       }
       return address
     }
+    if endpoints == nil, addresses.isEmpty {
+      do { addresses = try logins?.read().first?.addresses ?? [] } catch {
+        throw CarillonError(invalid: "\(error)")
+      }
+    }
     guard !addresses.isEmpty else {
       throw CarillonError(
-        invalid: "no endpoint is configured: pass host:port, or set CARILLON_ENDPOINTS")
+        invalid:
+          "no endpoint is configured: pass host:port, set CARILLON_ENDPOINTS, or run 'clusterctl login'"
+      )
     }
     guard timeout > .zero, timeout <= .seconds(86_400) else {
       throw CarillonError(
@@ -54,6 +68,10 @@ public struct ConnectionOptions: Sendable {
         authority: authority, certificate: certificate, key: key)
       let given = try token.map { try AccessToken(saved: Bytes($0.utf8), in: "the token") }
       try options.setToken(given ?? AccessToken.reading(file: nil), for: addresses)
+      if options.token == nil {
+        try await options.useSavedLogin(
+          for: addresses, in: logins, on: MultiThreadedEventLoopGroup.singleton.next())
+      }
       options.maxMessage = .mebibytes(64)
       return (addresses, options)
     } catch {

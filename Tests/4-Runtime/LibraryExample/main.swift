@@ -2,7 +2,7 @@ import Carillon
 
 struct Ticket: Codable { var number: Int }
 
-var worker = CarillonWorker()  // CARILLON_ENDPOINTS, or CarillonWorker("127.0.0.1:7601")
+var worker = CarillonWorker()  // your saved login, or CarillonWorker("127.0.0.1:7601")
 worker.handle("open-ticket") { context in
   context.log("opening")
   return Ticket(number: try context.payload(as: Int.self))
