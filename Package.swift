@@ -466,7 +466,7 @@ add(
         "TestKit", "NetworkTestKit", "Gateway", "Client", "GRPC", "Certificates", "Messages",
         "APISchema", "Units", logging,
       ] + http + nio),
-    tests("ConsoleTests", ["TestKit", "Console", "Messages", "Units"]),
+    tests("ConsoleTests", ["TestKit", "Console", "Masking", "Messages", "Units"]),
     tests(
       "WorkerTests",
       [

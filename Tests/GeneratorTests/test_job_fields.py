@@ -68,7 +68,8 @@ class JobFieldTests(unittest.TestCase):
         self.assertEqual(result.returncode, 0, result.stderr)
         expected = {
             "CodeChange+Fields": ["code.newMap", "!old.newSwitch", "$0.newScript", "LogsNewUrl"],
-            "Job+Passwords": ["shown.newMap", "shown.newScript", "shown.logs", '"logs.new_url"'],
+            "Job+Passwords": ["shown.newMap", "shown.newScript", "shown.logs"],
+            "JobEditor+Passwords": ['"logs.new_url"'],
             "Job+Fields": ['"new_map"', "job.newSwitch"],
         }
         for name, parts in expected.items():

@@ -7,7 +7,7 @@ import names
 from model import BOOL, BYTES, STRING, Field, Message
 
 CODE_RULES = ("no", "yes", "with_code", "with_step_code", "when_enabled", "custom")
-# For each syntax that can hold passwords, the console's function that hides them.
+# For each syntax that can hold passwords, the function that hides them.
 HIDERS = {
     "text": "Passwords.hiding(inText:{})",
     "json": "Passwords().hiding(in:{})",
@@ -137,16 +137,20 @@ def passwords(job: list[JobField]) -> Iterator[str]:
         for node in walk(job)
         if node.children and node.has_passwords
     }
-    yield from ["import Messages", "import Units", ""]
+    yield from ["package import Messages", "import Units"]
     for name, nodes in types.items():
-        yield from [f"extension {name} {{", f"  var withoutPasswords: {name} {{"]
+        yield from ["", f"extension {name} {{", f"  package var withoutPasswords: {name} {{"]
         yield "    var shown = self"
         for node in nodes:
             if node.syntax and node.has_passwords:
                 yield f"    shown.{node.name} = {HIDERS[node.syntax].format(' ' + node.name)}"
             elif node.has_passwords:
                 yield f"    shown.{node.name} = {node.name}.map(\\.withoutPasswords)"
-        yield from ["    return shown", "  }", "}", ""]
+        yield from ["    return shown", "  }", "}"]
+
+
+def password_fields(job: list[JobField]) -> Iterator[str]:
+    yield from ["import Masking", ""]
     yield from ["extension JobEditor {", "  static func hidingPasswords(_ field: Field) -> Field {"]
     yield "    switch field.name {"
     for node in walk(job, into_lists=False):
@@ -178,7 +182,8 @@ def outputs(messages: dict[str, Message]) -> dict[str, str]:
     files = {
         "1-Values/Messages/Generated/Job+Fields": members(job, launch),
         "2-Core/StateMachine/Oversight/Access/Generated/CodeChange+Fields": code_change(job),
-        "4-Runtime/Console/Generated/Job+Passwords": passwords(job),
+        "2-Core/Masking/Generated/Job+Passwords": passwords(job),
+        "4-Runtime/Console/Generated/JobEditor+Passwords": password_fields(job),
     }
     head = "// Made by tools/generate from proto/; do not edit.\n// swift-format-ignore-file\n"
     return {f"Sources/{path}.swift": "\n".join([head, *lines, ""]) for path, lines in files.items()}

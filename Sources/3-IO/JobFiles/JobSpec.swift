@@ -69,6 +69,15 @@ package struct JobSpec: Hashable, Sendable {
     return Bytes(YAMLText.file(.object([JSON.Member("jobs", .array(jobs))])).utf8)
   }
 
+  /// Adds a key that `job apply` rejects to a file whose passwords are hidden, so that the markers cannot
+  /// overwrite the passwords by accident.
+  package static func marking(_ file: String, asYAML: Bool, note: String) -> String {
+    let value = JSON.string(note).encoded
+    return asYAML
+      ? "passwordsAreHidden: \(value)\n\(file)"
+      : "{\n  \"passwordsAreHidden\": \(value),\(file.dropFirst())"
+  }
+
   /// Returns the contents of a file that `job apply` can read.
   package static func file(of specs: [JobSpec]) -> Bytes {
     var writer = JSONWriter()

@@ -34,15 +34,11 @@ extension RequestContext {
   /// event.
   func passwords(of execution: Execution) async throws -> Passwords {
     guard !execution.payload.isEmpty else { return Passwords() }
-    var all = try await schemas(ofJob: execution.job)
-    if let event = (try? JSON(parsing: execution.payload))?["event"]?.text {
-      // The job's parameters also take their values from the event's payload.
-      for var schema in try await all + eventPasswords().schemas(of: event) {
-        schema.path = ["payload"]
-        all.append(schema)
-      }
+    let own = try await schemas(ofJob: execution.job)
+    guard let event = (try? JSON(parsing: execution.payload))?["event"]?.text else {
+      return Passwords(own)
     }
-    return Passwords(all)
+    return Passwords(own, forEvent: try await eventPasswords().schemas(of: event))
   }
 
   /// Whether the execution is waiting for a decision that the user's role permits.

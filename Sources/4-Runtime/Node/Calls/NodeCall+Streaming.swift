@@ -12,7 +12,7 @@ extension NodeCall {
 
   /// Queues one message. If the result is false, wait for `onWritable` before sending more.
   @discardableResult
-  public func send(_ message: Bytes) -> Bool { call.send(message) }
+  public func send(_ message: Bytes) -> Bool { call.send(filtering(message)?() ?? message) }
 
   /// Calls `body` with each message from the client, in order. If the principal is no longer
   /// authorized or the message has too many fields, calls `refused` instead, which must end the

@@ -69,6 +69,9 @@ public final class NodeCall {
 
   /// Sends the response with the trailers `carillon-index` and `carillon-term`.
   public func respond(_ response: Bytes, at position: LogPosition) {
+    if let work = filtering(response) {
+      return respond(with: work, size: response.count, at: position)
+    }
     respond(response, trailers: method.trailers(of: position))
   }
 

@@ -27,6 +27,7 @@ final class ServedMethod {
   var checksLargeRequests = false
   /// Whether an impaired follower forwards this read to the leader.
   var isForwardable = false
+  var responseFilter: ResponseFilter?
   private(set) var counts: MethodCounts
   private let metrics: MethodMetrics?
   let turn: Turn

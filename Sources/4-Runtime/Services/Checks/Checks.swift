@@ -1,4 +1,5 @@
 internal import Cron
+internal import Masking
 internal import Messages
 internal import Node
 internal import StateMachine
@@ -58,6 +59,9 @@ struct Checks: Sendable {
         "\(memory) bytes is too little memory to start a process: use a size with a unit, such as 512MiB"
       )
     }
+    if let field = Passwords.fieldWithMarker(in: job) {
+      throw Checks.marker(at: "\(path).\(field)")
+    }
     try Checks.json(job.config, "", at: "\(path).config")
     for (index, step) in job.steps.enumerated() {
       try Checks.json(step.payload, "", at: "\(path).steps[\(index)].payload")
@@ -75,6 +79,15 @@ struct Checks: Sendable {
     _ = try zone(job.zone, at: "\(path).zone")
   }
 
+  private static func marker(at field: String) -> Failure {
+    .field(
+      field, .fieldInvalid,
+      """
+      \(Masker.marker) stands for a password that was hidden from a viewer: enter the actual value, or \
+      use a secret. If you mean stars, write more or fewer than three
+      """)
+  }
+
   /// Whether apply treats this schedule expression as `at_boot`.
   func meansBoot(_ schedule: String?) -> Bool {
     schedule == Job.bootSchedule && version.follows(.bootJobs)
@@ -83,6 +96,9 @@ struct Checks: Sendable {
   func schedule(_ schedule: Schedule?, at path: String) throws(Failure) {
     guard let schedule else {
       throw Failure.field(path, .fieldInvalid, "a schedule definition is required")
+    }
+    if Passwords.hasMarker(inDocument: schedule.payload) {
+      throw Checks.marker(at: "\(path).payload")
     }
     try Checks.json(schedule.payload, schedule.contentType, at: "\(path).payload")
     _ = try zone(schedule.zone, at: "\(path).zone")

@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Masking
 internal import Messages
 internal import Sandbox
 internal import Units
@@ -28,7 +29,12 @@ struct JobExport: ClusterCommand {
     let stored = try await StoredJobs.read(jobs.isEmpty ? nil : jobs, on: cluster)
     let (chosen, notes) = try JobExport.choose(jobs, from: stored)
     let specs = chosen.map(stored.spec)
-    let file = cluster.output == .yaml ? try JobSpec.yaml(of: specs) : JobSpec.file(of: specs)
+    var file = cluster.output == .yaml ? try JobSpec.yaml(of: specs) : JobSpec.file(of: specs)
+    if try await JobExport.hasHiddenPasswords(Array(zip(chosen, specs)), on: cluster) {
+      let note = "Replace each \(Masker.marker) and delete this line, or export as an operator"
+      let text = String(decoding: file, as: UTF8.self)
+      file = Bytes(JobSpec.marking(text, asYAML: cluster.output == .yaml, note: note).utf8)
+    }
     if cluster.output == .name {
       for job in chosen { Terminal.print(job.name) }
     } else if Terminal.isOutputTerminal {
@@ -37,6 +43,20 @@ struct JobExport: ClusterCommand {
       try Terminal.printData(file)
     }
     for note in notes { Terminal.printError(note) }
+  }
+
+  /// The node hides the passwords of the jobs that the caller may not change.
+  private static func hasHiddenPasswords(_ jobs: [(Job, JobSpec)], on cluster: Cluster) async throws
+    -> Bool
+  {
+    for (job, spec) in jobs
+    where String(decoding: JobSpec.file(of: [spec]), as: UTF8.self).contains(Masker.marker) {
+      let answer: CheckAccessResponse = try await cluster.read(
+        Methods.AccessService.checkAccess,
+        CheckAccessRequest(method: "UpdateJob", resource: job.name))
+      if !answer.allowed { return true }
+    }
+    return false
   }
 
   /// Returns the jobs to export, sorted by name, and notes about anything that the file omits.

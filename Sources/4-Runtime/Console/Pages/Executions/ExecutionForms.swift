@@ -1,4 +1,5 @@
 import Client
+import Masking
 import Messages
 import Units
 

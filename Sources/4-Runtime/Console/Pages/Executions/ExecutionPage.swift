@@ -1,4 +1,5 @@
 import HummingbirdCore
+import Masking
 import Messages
 import Units
 

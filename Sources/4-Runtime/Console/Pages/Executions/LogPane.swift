@@ -1,3 +1,4 @@
+import Masking
 import Messages
 
 /// The side of a run's page that describes the selected part and shows its log.

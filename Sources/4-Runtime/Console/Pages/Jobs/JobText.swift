@@ -1,5 +1,6 @@
 import Gateway
 import JobFiles
+import Masking
 import Messages
 import Units
 import YAML

@@ -11,6 +11,8 @@ struct PortableJob: Sendable {
   let job: Job
   let schedules: [Schedule]
   private var settings = Settings()
+  /// Whether the node has already hidden the passwords, because the user may not change the job.
+  private var isViewed = false
 
   init(_ job: Job, _ schedules: [Schedule]) { (self.job, self.schedules) = (job, schedules) }
 
@@ -26,6 +28,7 @@ struct PortableJob: Sendable {
         """)
     }
     self.init(job, list.schedules)
+    isViewed = !context.over(job).may(.operator)
     settings =
       try await context.readIfServed(Methods.SettingsService.getSettings, GetSettingsRequest())
       ?? settings
@@ -63,14 +66,11 @@ struct PortableJob: Sendable {
     try check(asYAML: asYAML)
     let bytes = asYAML ? (try? JobSpec.yaml(of: [shown])) ?? [] : JobSpec.file(of: [shown])
     let text = String(decoding: bytes, as: UTF8.self)
-    guard shown != spec else { return text }
-    // `job apply` rejects this key, so that the markers cannot overwrite the passwords by accident.
-    let note = JSON.string(
-      "Replace each \(Masker.marker) and delete this line, or use: clusterctl job export \(job.name)"
-    ).encoded
-    return asYAML
-      ? "passwordsAreHidden: \(note)\n\(text)"
-      : "{\n  \"passwordsAreHidden\": \(note),\(text.dropFirst())"
+    guard shown != spec || isViewed && text.contains(Masker.marker) else { return text }
+    let note = "Replace each \(Masker.marker) and delete this line"
+    return JobSpec.marking(
+      text, asYAML: asYAML,
+      note: isViewed ? note : "\(note), or use: clusterctl job export \(job.name)")
   }
 
   /// Throws if a file cannot describe the whole job.
