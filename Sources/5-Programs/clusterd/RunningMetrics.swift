@@ -14,7 +14,11 @@ struct RunningMetrics {
     guard let settings else { return nil }
     do {
       var address = try settings.address(beside: node.address)
-      let server = try await listen(at: address, node.metricsSource(settings.registry), settings)
+      let isInsecure = await withCheckedContinuation { result in
+        node.onLoop { result.resume(returning: $0.options.isInsecure) }
+      }
+      let server = try await listen(
+        at: address, node.metricsSource(settings.registry), settings, isInsecure: isInsecure)
       address.port = server.port
       logger.notice("serving metrics", metadata: ["url": "http://\(address)/metrics"])
       return RunningMetrics(server: server)
@@ -27,11 +31,13 @@ struct RunningMetrics {
   func stop() async { await server.stop() }
 
   private static func listen(
-    at address: Address, _ source: MetricsServer.Source, _ settings: MetricsSettings
+    at address: Address, _ source: MetricsServer.Source, _ settings: MetricsSettings,
+    isInsecure: Bool
   ) async throws(NodeEnd) -> MetricsServer {
     do {
       return try await MetricsServer.start(
-        host: address.host, port: address.port, source: source, tokens: settings.tokens)
+        host: address.host, port: address.port, source: source, tokens: settings.tokens,
+        isOpen: { isInsecure || Address(host: $0, port: 0).isLoopback })
     } catch {
       throw NodeEnd(
         .unavailable,

@@ -19,7 +19,10 @@ import Units
 
     let state = Mutex(State())
 
-    func start(tokens: [String] = [], _ change: (inout MetricsServer.Limits) -> Void = { _ in })
+    func start(
+      tokens: [String] = [], openTo open: String? = nil,
+      _ change: (inout MetricsServer.Limits) -> Void = { _ in }
+    )
       async throws
       -> MetricsServer
     {
@@ -27,7 +30,7 @@ import Units
       limits.pause = .zero
       (limits.sourceTime, limits.connectionTime) = (.seconds(600), .seconds(600))
       change(&limits)
-      let source = MetricsServer.Source(
+      var source = MetricsServer.Source(
         probe: { answer in self.run { answer(self.state.withLock { $0.whyNotReady }) } },
         read: { answer in
           let number = self.state.withLock { state in
@@ -36,9 +39,13 @@ import Units
           }
           self.run { answer { $0.add(MetricFamily("reading", .gauge, "R."), count: number) } }
         })
+      source.tokens = { answer in
+        self.run { answer { $0 == ContentHash(of: Bytes("viewer".utf8)) } }
+      }
       return try await MetricsServer.start(
         host: "127.0.0.1", port: 0, source: source, limits: limits,
-        tokens: tokens.map { ContentHash(of: Bytes($0.utf8)) })
+        tokens: tokens.map { ContentHash(of: Bytes($0.utf8)) },
+        isOpen: { open == nil || open == $0 })
     }
 
     func release() {
@@ -125,6 +132,22 @@ import Units
     let request = "GET \(path) HTTP/1.1\r\nAuthorization: \(credentials)\r\n\r\n"
     let answer = try await Client(server, sending: request).answer()
     #expect(answer.hasPrefix("HTTP/1.1 \(status) "), "\(answer)")
+    await server.stop()
+  }
+
+  @Test(arguments: [
+    ("127.0.0.1", "/metrics", "", 200), ("10.0.0.1", "/metrics", "", 401),
+    ("10.0.0.1", "/metrics", "Bearer other", 401), ("10.0.0.1", "/metrics", "Bearer viewer", 200),
+    ("10.0.0.1", "/livez", "", 200), ("10.0.0.1", "/readyz", "", 200),
+  ])
+  func otherAddressesNeedAToken(open: String, path: String, credentials: String, status: Int)
+    async throws
+  {
+    let server = try await Watched().start(openTo: open)
+    let request = "GET \(path) HTTP/1.1\r\nAuthorization: \(credentials)\r\n\r\n"
+    let answer = try await Client(server, sending: request).answer()
+    #expect(answer.hasPrefix("HTTP/1.1 \(status) "), "\(answer)")
+    #expect(answer.contains("--metrics-token-file") == (status == 401))
     await server.stop()
   }
 

@@ -11,6 +11,8 @@ final class MetricsConnection: ChannelInboundHandler {
   final class Shared {
     let limits: MetricsServer.Limits
     fileprivate let tokens: [ContentHash]
+    fileprivate let isOpen: (String) -> Bool
+    fileprivate let tokenTests: SharedReading<MetricsServer.TokenTest, MetricsServer.TokenTest>
     fileprivate let probes: SharedReading<String?, String?>
     fileprivate let pages: SharedReading<MetricsServer.Printer, ByteBuffer>
     /// The open connections, oldest first.
@@ -18,12 +20,13 @@ final class MetricsConnection: ChannelInboundHandler {
 
     init(
       _ source: MetricsServer.Source, _ limits: MetricsServer.Limits, tokens: [ContentHash],
-      on loop: any EventLoop
+      isOpen: @escaping (String) -> Bool, on loop: any EventLoop
     ) {
-      self.tokens = tokens
+      (self.tokens, self.isOpen) = (tokens, isOpen)
       self.limits = limits
       let pause = TimeAmount.microseconds(limits.pause.microseconds)
       probes = SharedReading(on: loop, pause: pause, ask: source.probe) { $0 }
+      tokenTests = SharedReading(on: loop, pause: pause, ask: source.tokens) { $0 }
       pages = SharedReading(on: loop, pause: pause, ask: source.read) { print in
         var text = MetricsText()
         print(&text)
@@ -33,6 +36,7 @@ final class MetricsConnection: ChannelInboundHandler {
 
     func close() {
       probes.close()
+      tokenTests.close()
       pages.close()
     }
   }
@@ -63,6 +67,7 @@ final class MetricsConnection: ChannelInboundHandler {
   func channelInactive(context: ChannelHandlerContext) {
     shared.open.removeAll { $0 === self }
     shared.probes.cancel(ObjectIdentifier(self))
+    shared.tokenTests.cancel(ObjectIdentifier(self))
     shared.pages.cancel(ObjectIdentifier(self))
     for timer in timers { timer.cancel() }
     timers = []
@@ -95,23 +100,41 @@ final class MetricsConnection: ChannelInboundHandler {
       """)
   }
 
-  /// Compares hashes, so that the timing reveals nothing about a token.
-  private func isAuthorized(_ headers: HTTPHeaders) -> Bool {
-    guard !shared.tokens.isEmpty else { return true }
+  private func authorize(_ headers: HTTPHeaders) {
+    if shared.tokens.isEmpty, shared.isOpen(channel.remoteAddress?.ipAddress ?? "") {
+      return serveMetrics(isAuthorized: true)
+    }
     let words = headers.first(name: "Authorization")?.split(separator: " ") ?? []
-    return words.count == 2 && words[0].lowercased() == "bearer"
-      && shared.tokens.contains(ContentHash(of: Bytes(words[1].utf8)))
+    guard words.count == 2, words[0].lowercased() == "bearer" else {
+      return serveMetrics(isAuthorized: false)
+    }
+    // Hashes are compared, so that the timing reveals nothing about a token.
+    let hash = ContentHash(of: Bytes(words[1].utf8))
+    if shared.tokens.contains(hash) { return serveMetrics(isAuthorized: true) }
+    shared.tokenTests.wait(ObjectIdentifier(self)) { [self] isValid in
+      serveMetrics(isAuthorized: isValid(hash))
+    }
+  }
+
+  private func serveMetrics(isAuthorized: Bool) {
+    guard phase == .waiting else { return }
+    guard isAuthorized else {
+      return answer(
+        .unauthorized,
+        """
+        metrics need 'Authorization: Bearer TOKEN': send a token from the node's --metrics-token-file, \
+        or the token of a viewer of the whole cluster
+        """)
+    }
+    shared.pages.wait(ObjectIdentifier(self)) { [self] page in
+      answer(.ok, page, MetricsText.contentType)
+    }
   }
 
   private func route(_ path: Substring, _ headers: HTTPHeaders) {
     let id = ObjectIdentifier(self)
     switch path {
-    case "/metrics":
-      guard isAuthorized(headers) else {
-        return answer(
-          .unauthorized, "send the node's metrics token as 'Authorization: Bearer TOKEN'")
-      }
-      shared.pages.wait(id) { [self] page in answer(.ok, page, MetricsText.contentType) }
+    case "/metrics": authorize(headers)
     case "/livez": shared.probes.wait(id) { [self] _ in answer(.ok, "ok") }
     case "/readyz":
       shared.probes.wait(id) { [self] why in

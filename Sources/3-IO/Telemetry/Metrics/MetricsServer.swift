@@ -11,12 +11,20 @@ public final class MetricsServer: Sendable {
   /// Formats the values of an earlier reading. It runs on the server's thread.
   public typealias Printer = @Sendable (inout MetricsText) -> Void
 
-  /// The monitored process. Both functions must return immediately and call their callback once,
+  /// Returns whether the token with this hash is valid. It runs on the server's thread.
+  public typealias TokenTest = @Sendable (ContentHash) -> Bool
+
+  /// The monitored process. Its functions must return immediately and call their callback once,
   /// from any thread.
   public struct Source: Sendable {
     /// Reports the reason why the process is not ready, or nil if it is ready.
     public var probe: @Sendable (_ answer: @escaping @Sendable (String?) -> Void) -> Void
     public var read: @Sendable (_ answer: @escaping @Sendable (@escaping Printer) -> Void) -> Void
+    /// Reports which bearer tokens may read the metrics, besides the server's own.
+    public var tokens:
+      @Sendable (_ answer: @escaping @Sendable (@escaping TokenTest) -> Void) -> Void = {
+        $0 { _ in false }
+      }
 
     public init(
       probe: @escaping @Sendable (@escaping @Sendable (String?) -> Void) -> Void,
@@ -60,17 +68,20 @@ public final class MetricsServer: Sendable {
     self.shared = shared
   }
 
-  /// - Parameter tokens: the hashes of the bearer tokens for `/metrics`. If empty, no token is
-  ///   required.
+  /// - Parameter tokens: the hashes of the bearer tokens for `/metrics`. If there are any, every client
+  ///   needs a token.
+  /// - Parameter isOpen: returns whether a client at this IP address needs no token if `tokens` is empty.
   public static func start(
-    host: String, port: Int, source: Source, limits: Limits = Limits(), tokens: [ContentHash] = []
+    host: String, port: Int, source: Source, limits: Limits = Limits(), tokens: [ContentHash] = [],
+    isOpen: @escaping @Sendable (String) -> Bool = { _ in true }
   ) async throws(CannotListen) -> MetricsServer {
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let loop = group.next()
     do {
       let shared = try await loop.submit {
         NIOLoopBound(
-          MetricsConnection.Shared(source, limits, tokens: tokens, on: loop), eventLoop: loop)
+          MetricsConnection.Shared(source, limits, tokens: tokens, isOpen: isOpen, on: loop),
+          eventLoop: loop)
       }.get()
       let listener = try await ServerBootstrap(group: group)
         .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)

@@ -1,4 +1,7 @@
+import Messages
+import StateMachine
 public import Telemetry
+import Units
 
 extension MetricsRegistry {
   /// Creates the registry for one node. Pass it to `NodeOptions.metrics` and
@@ -9,7 +12,7 @@ extension MetricsRegistry {
 extension RunningNode {
   /// The node's metrics and its health, for a `MetricsServer`.
   public func metricsSource(_ registry: MetricsRegistry) -> MetricsServer.Source {
-    MetricsServer.Source(
+    var source = MetricsServer.Source(
       probe: { answer in self.onLoop { answer($0.whyNotReady) } },
       read: { answer in
         self.onLoop { node in
@@ -21,5 +24,17 @@ extension RunningNode {
           }
         }
       })
+    source.tokens = { answer in
+      self.onLoop { node in
+        let directory = node.pipeline.directory
+        let (table, isKnown, now) = (directory.table, directory.isKnown, Node.wallClock)
+        answer { hash in
+          guard isKnown, let holder = table.holder(of: .token(hash)) else { return false }
+          return holder.ticket == nil && now < holder.end
+            && table.grantedRights(of: holder.principal).hasEverywhere(.viewer)
+        }
+      }
+    }
+    return source
   }
 }
