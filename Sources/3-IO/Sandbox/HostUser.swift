@@ -48,6 +48,19 @@ public struct HostUser: Hashable, Sendable {
     return user
   }
 
+  /// Whether the modes of a file and of the directories above it let this user read it. The path must
+  /// contain no symbolic links.
+  public func mayRead(_ path: String) -> Bool {
+    func allows(_ path: String, _ bit: mode_t) -> Bool {
+      guard let status = Kernel.status(path) else { return true }
+      // An owner can change the mode.
+      if id == 0 || status.st_uid == id { return true }
+      let isMember = status.st_gid == group || groups.contains(status.st_gid)
+      return status.st_mode & (isMember ? bit << 3 : bit) != 0
+    }
+    return allows(path, 0o4) && path.ancestors.allSatisfy { allows($0, 0o1) }
+  }
+
   private static let cachedCurrent = Mutex<(user: HostUser, version: [Int]?, expiry: Monotonic)?>(
     nil)
 

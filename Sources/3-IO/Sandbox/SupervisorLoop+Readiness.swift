@@ -50,7 +50,7 @@ extension SupervisorLoop {
       features.insert(.sandbox)
       enforced.append("\(SupervisorReport.sandbox) by namespaces and Landlock")
     }
-    let needed = isolation.hidden.needed.map { "handlers need other files in \($0)" }
+    let needed = isolation.hidden.needed.map { "\(SupervisorReport.neededFiles) \($0)" }
     if let problem = isolation.hidingProblem ?? needed {
       unenforced.append("\(SupervisorReport.hiddenFiles) (\(problem))")
     } else {

@@ -27,6 +27,8 @@ public enum SupervisorReport: Hashable, Sendable {
   public static let startTimeout = "a process did not start within"
   /// The prefix of the entry in `ready` about hidden directories, in either list.
   public static let hiddenFiles = "the node's files hidden"
+  /// The cause in that entry if the host can hide files, but one directory has to stay visible.
+  public static let neededFiles = "handlers need other files in"
   /// The prefix of the entry in `ready` about the memory limit, in either list.
   public static let memoryLimit = "memory of the attempt"
   /// The prefixes of the entries in `ready` about the CPU share, the process limit and the sandbox.

@@ -1,9 +1,14 @@
+internal import Messages
+
 extension Findings {
   /// Checks how well the nodes are protected from handlers on their built-in workers. A built-in
   /// worker has its node's name.
   var isolation: Finding? {
+    // A worker that accepts no jobs has a finding of its own.
+    let paused = facts.leaderWarnings.filter { $0.code == .workerFailed }.flatMap(\.subjects)
     let slots = facts.workers.filter { worker in
-      !worker.isolation.isEmpty && facts.members.contains { $0.name == worker.name }
+      !worker.isolation.isEmpty && !paused.contains(worker.name)
+        && facts.members.contains { $0.name == worker.name }
     }
     guard !slots.isEmpty else { return nil }
     func lacking(_ words: String) -> String? {

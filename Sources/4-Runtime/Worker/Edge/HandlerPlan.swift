@@ -100,6 +100,7 @@ struct HandlerPlan: Sendable {
     start.beyondLease = grant.withoutContact
     start.user = try options.rules.user(of: launch)
     start.sandbox = try options.rules.sandbox(of: lease)
+    if launcherCall?.verb == .run { try options.checkVolumes(of: launch) }
     (start.isCommand, start.waitsForBackground) = (isCommand, launch.waitForBackground)
     start.keepsBackground = launch.keepBackground
     start.readable = [bundle, compiled].compactMap(\.self)

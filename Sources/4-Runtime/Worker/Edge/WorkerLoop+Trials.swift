@@ -20,6 +20,10 @@ extension WorkerLoop {
     var stage = Stage.idle
     /// The first report of a supervisor that has not passed a trial yet.
     var ready: SupervisorReport?
+    /// The protections that the current supervisor lacks.
+    var unenforced: [String] = []
+    /// The reason why the worker accepts no jobs even if a trial passes. Each trial checks it again.
+    var exposure: String?
     /// The attempts whose files could not be created, and how many of them precede the current trial.
     var held: [(token: UInt64, error: String)] = []
     var heldBeforeTrial = 0
@@ -154,18 +158,19 @@ extension WorkerLoop {
     let (root, kept) = (options.directory + "/scratch", trials.ready == nil ? scratch : nil)
     (trials.stage, trials.heldBeforeTrial) = (.creatingFiles, trials.held.count)
     trials.watch.trialBegan(now: BootClock.now)
-    files.runAfterAll(eventLoop: eventLoop) { [shortPaths, logger, rules = options.rules] in
+    files.runAfterAll(eventLoop: eventLoop) {
+      [shortPaths, logger, options, gaps = trials.unenforced] in
       let space = try kept ?? WorkerLoop.clearScratch(root, shortPaths, logger)
       try HostFiles.makeDirectories(root)
       try space.remove(TrialAttempt.number)
-      return (space, try TrialAttempt(rules, in: space))
+      return (space, try TrialAttempt(options.rules, in: space), options.exposure(lacking: gaps))
     }
     .assumeIsolated()
     .whenComplete { [weak self, generation = supervisorGeneration] result in
       guard let self, generation == supervisorGeneration else { return }
       switch result {
-      case .success(let (space, attempt)):
-        scratch = space
+      case .success(let (space, attempt, exposure)):
+        (scratch, trials.exposure) = (space, exposure)
         guard let attempt else { return trialEnded(.success(())) }
         trials.stage = .running(attempt)
         supervisor.send(attempt.command)
@@ -216,11 +221,17 @@ extension WorkerLoop {
       pause(because: failure)
       return watchStarts()
     }
+    // The session still opens, so that the cluster can show the reason.
+    if let exposure = trials.exposure, exposure != state.problem {
+      logger.error("\(exposure)")
+      feed(.problem(exposure))
+    }
     if let ready = trials.ready.take() {
       stops.supervisorReady(scratch)
       announceReady(ready)
     }
     guard state.problem != nil else { return }
+    guard trials.exposure == nil else { return watchStarts() }
     logger.notice("a trial attempt succeeded; accepting jobs")
     feed(.problem(nil))
   }

@@ -247,12 +247,14 @@ public final class WorkerLoop {
     guard case .ready(let enforced, let unenforced, let features) = report else {
       return feed(.report(report))
     }
-    hello.isolation = enforced
+    (hello.isolation, trials.unenforced) = (enforced, unenforced)
     if options.rules.isolation == .sandbox { hello.isolation.append("sandbox for every job") }
     for text in unenforced where WorkerLoop.isOptional(text) {
       logger.info("not enforced on this host: \(text)")
     }
-    for text in WorkerLoop.warnings(about: unenforced, hidesKeys: options.hidesKeys) {
+    let exposesKeys =
+      options.hidesKeys && (!options.requiresHiding || options.rules.isolation == .off)
+    for text in WorkerLoop.warnings(about: unenforced, hidesKeys: exposesKeys) {
       logger.warning("\(text)")
     }
     supervisorGeneration += 1

@@ -40,6 +40,66 @@ import Units
     #expect(WorkerLoop.warnings(about: ["network"], hidesKeys: true).count == 1)
   }
 
+  private static let noNamespaces = [SupervisorReport.hiddenFiles + " (cannot create namespaces)"]
+
+  @Test(
+    arguments: [
+      (true, .host, [], noNamespaces, true), (true, .host, ["*"], noNamespaces, true),
+      (true, .host, ["daemon", "root"], noNamespaces, true),
+      (true, .host, ["daemon"], noNamespaces, !HostFiles.isRoot),
+      (true, .off, [], noNamespaces, false), (false, .host, [], noNamespaces, false),
+      (true, .host, [], [SupervisorReport.sandbox], false),
+      (
+        true, .host, [], ["\(SupervisorReport.hiddenFiles) (\(SupervisorReport.neededFiles) /etc)"],
+        false
+      ),
+    ] as [(Bool, WorkerRules.Isolation, [String], [String], Bool)])
+  func workerThatCannotHideCredentialsRunsOnlyOtherUsersJobs(
+    requires: Bool, isolation: WorkerRules.Isolation, users: [String], gaps: [String],
+    declines: Bool
+  ) {
+    var options = WorkerOptions(name: "w1", directory: "/var/lib/worker")
+    (options.requiresHiding, options.rules.isolation, options.rules.users) = (
+      requires, isolation, users
+    )
+    let reason = options.exposure(lacking: gaps) ?? ""
+    let remedies = ["separate worker", "--worker-users", "--worker-isolation none"]
+    #expect(declines ? remedies.allSatisfy { reason.contains($0) } : reason.isEmpty, "\(reason)")
+  }
+
+  @Test(
+    .enabled(if: HostFiles.isRoot),
+    arguments: [(0o644, 0o755, true), (0o600, 0o755, false), (0o644, 0o700, false)])
+  func tokenThatOtherUsersMayReadStopsTheirJobs(mode: Int, folderMode: Int, declines: Bool) throws {
+    let temporary = try TemporaryDirectory()
+    var options = WorkerOptions(name: "w1", directory: temporary.path + "/worker")
+    let token = temporary.path + "/token"
+    try Data("made-up".utf8).write(to: URL(filePath: token))
+    for (path, mode) in [(token, mode), (temporary.path, folderMode)] {
+      try FileManager.default.setAttributes([.posixPermissions: mode], ofItemAtPath: path)
+    }
+    (options.requiresHiding, options.hidden, options.rules.users) = (true, [token], ["daemon"])
+    #expect((options.exposure(lacking: Self.noNamespaces)?.contains("/token") == true) == declines)
+  }
+
+  @Test(arguments: [
+    ("TOP/data/pki:/x", false), ("TOP/data:/x:ro", false), ("/:/host", false),
+    ("TOP/link:/x", false),
+    ("TOP/out:/a:ro,Z,.TOP/data:/b", false), ("TOP/out:/x", true), ("named:/x", true),
+  ])
+  func containersCannotMountCredentials(volumes: String, isAllowed: Bool) throws {
+    let temporary = try TemporaryDirectory()
+    let top = temporary.path
+    for name in ["/data/pki", "/out"] { try HostFiles.makeDirectories(top + name) }
+    try FileManager.default.createSymbolicLink(
+      atPath: top + "/link", withDestinationPath: "data/pki")
+    var options = WorkerOptions(name: "w1", directory: top + "/worker")
+    (options.requiresHiding, options.hidden) = (true, [top + "/data/pki"])
+    var launch = Launch()
+    launch.launcherOptions = [Label("volumes", volumes.replacingOccurrences(of: "TOP", with: top))]
+    #expect(((try? options.checkVolumes(of: launch)) != nil) == isAllowed)
+  }
+
   /// An earlier handler may have left it there.
   @Test func replacesALinkInsteadOfABundle() throws {
     let temporary = try TemporaryDirectory()
