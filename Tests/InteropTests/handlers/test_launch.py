@@ -171,7 +171,9 @@ class Join(Case):
 
     def test_a_host_joins_and_gets_secrets(self):
         note = 'it\'s $(a) `b` \\ "c", 100%'
-        line = self.ctl("worker", "join-command", "db1", "--label", f"note={note}").stdout
+        line = self.ctl(
+            "worker", "join-command", "db1", "--general", "--label", f"note={note}"
+        ).stdout
         token = line.splitlines()[1]
         write(self.folder, {"pasted": f"exec {line}"})
         host = ["env", "-i", f"HOME={self.folder}", f"PATH={BIN}:{PATH}"]

@@ -27,7 +27,9 @@ class SharedCluster(unittest.TestCase):
         cluster = Cluster(1, "--workers", "0", key=True, programs=PREFIX / "bin")
         self.cluster = self.enterContext(cluster).start()
         ctl("access enable")
-        join = cluster.ctl("worker", "join-command", "gate", "--data", TOP / "worker/gate")
+        join = cluster.ctl(
+            "worker", "join-command", "gate", "--general", "--data", TOP / "worker/gate"
+        )
         command = *servers.as_user("worker"), "sh", "-c", f"exec {PREFIX}/bin/{join}"
         worker = cluster.spawn("gate", *command)
         worker.wait_until("it connects", lambda: "gate" in ctl("worker list"), 60)

@@ -104,7 +104,7 @@ def shared():
     admin = company.admin
     with Provider() as provider:
         admin(f"access issuer add company --url {provider.url} --client carillon")
-        company.join("db1")
+        company.join("db1", "--general")
         admin("team create billing --operators group:billing-devs --approvers group:billing-leads")
         admin("host update db1 --team billing")
         company.ann = company.sign_in(provider, "ann", "billing-devs")
