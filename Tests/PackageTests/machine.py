@@ -2,6 +2,7 @@
 
 import atexit
 import functools
+import json
 import os
 import re
 import shutil
@@ -143,6 +144,27 @@ class Machine:
     def show(self, name: str, unit: str = "carillon") -> str:
         return self.sh(f"systemctl show --value --property={name} {unit}").strip()
 
+    def use_outside_authority(self, name: str, address: str) -> None:
+        """Configures a node by hand, with the certificates in /srv/pki, as the manual of 0.6.0 did."""
+        settings = {
+            "name": name,
+            "listen": f"{address}:7600",
+            "join": [f"10.0.0.{number}:7600" for number in (1, 2, 3)],
+            "tls": {"directory": "/etc/carillon/tls"},
+            "workers": 4,
+            "data": "/var/lib/carillon",
+        }
+        self.write("/etc/carillon/clusterd.json", json.dumps(settings, indent=2))
+        self.sh(f"""install -d -m 750 -g carillon /etc/carillon/tls
+            install -m 640 -g carillon pki/{name}/*.pem /etc/carillon/tls
+            install -d -m 750 -g carillon /etc/carillon/keys
+            [ ! -e pki/secret.key ] || install -m 640 -g carillon pki/secret.key /etc/carillon/keys""")
+
+    def make_insecure(self) -> None:
+        drop_in = "/etc/systemd/system/carillon.service.d/insecure.conf"
+        self.write(drop_in, "[Service]\nEnvironment=CARILLON_INSECURE=true\n")
+        self.sh("systemctl daemon-reload")
+
     def install(self, deb: Path) -> str:
         shutil.copy(deb, self.root / "srv/other.deb")
         return self.sh("dpkg --force-confold --install other.deb")
@@ -193,12 +215,6 @@ def deb_of_version(version: str) -> Path:
     run("tar", "-czf", WORK / "control.tar.gz", "-C", folder, ".")
     run("ar", "r", deb, WORK / "control.tar.gz")
     return deb
-
-
-def connect(machines: list[Machine]) -> None:
-    """Gives the machines 10.0.0.1 and up, on a bridge inside the first one's network namespace."""
-    for number, machine in enumerate(machines, 1):
-        plug(machine, number, machines[0])
 
 
 def plug(machine: Machine, number: int, hub: Machine) -> None:

@@ -1,14 +1,15 @@
-"""Three machines, set up by the manual, and the handlers' sandbox under the unit's restrictions."""
+"""Five machines, set up by the manual, and the handlers' sandbox under the unit's restrictions."""
 
+import hashlib
 import json
-import shutil
 import unittest
 
-from machine import ALL, Machine, connect, deb_of_version, installed, manual, run, until
+from machine import ALL, deb_of_version, run, until
+from network import PASSWORD, Network, as_ann, set_up_as_in_the_manual
 
 PROBE = """#!/bin/sh
 can() { if (eval "$2") >/dev/null 2>&1; then echo "can: $1"; else echo "cannot: $1"; fi; }
-can "read the key" "cat /etc/carillon/tls/key.pem"
+can "read the key" "cat /var/lib/carillon/pki/key.pem"
 can "list the data" "ls /var/lib/carillon"
 can "write in /etc" "touch /etc/open/file"
 can "make a UTS namespace" "unshare --user --uts true"
@@ -24,36 +25,78 @@ grep ^0:: /proc/self/cgroup
 """
 
 
-class ThreeMachines(unittest.TestCase):
+class SeveralMachines(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        certificates, settings, use = manual("Three machines")
-        base = Machine("base", installed())
-        base.sh("apt install iputils-ping")
-        layers = base.as_layers()
-        cls.machines = []
-        for number in (1, 2, 3):
-            cls.machines.append(Machine(f"m{number}", layers))
-            cls.addClassCleanup(cls.machines[-1].discard)
-            cls.machines[-1].boot()
-        connect(cls.machines)
-        first = cls.machines[0]
-        first.sh(certificates)
-        for number, machine in enumerate(cls.machines, 1):
-            if machine is not first:
-                shutil.copytree(
-                    first.root / f"srv/pki/n{number}", machine.root / f"srv/pki/n{number}"
-                )
-            machine.sh(f"name=n{number} address=10.0.0.{number}\n" + settings.split("\n", 1)[1])
-            machine.sh("carillon-start --found" if machine is first else "carillon-start")
-        cls.output = first.sh(use)
-        cls.export = use.splitlines()[0]
+        cls.network = Network(cls.addClassCleanup)
+        cls.machines = [cls.network.boot(name) for name in ("n1", "n2", "n3")]
+        cls.hosts = [cls.network.boot(name) for name in ("db1", "db2")]
+        cls.output = set_up_as_in_the_manual(cls.machines[0])
+        cls.ctl("member list --wait-voters 3 --timeout 60s")
+        cls.ctl("module apply /usr/share/carillon/examples/datacenter")
 
-    def ctl(self, words):
-        return self.machines[0].sh(f"{self.export}; clusterctl {words}")
+    @classmethod
+    def ctl(cls, words):
+        return as_ann(cls.machines[0], f"clusterctl {words}")
+
+    def join_command(self, words):
+        return self.ctl(f"member join-command {words} 2>/dev/null")
 
     def test_they_run_the_example_module(self):
-        self.assertIn("9 × on-vm-created COMPLETED", self.output)
+        self.assertIn("9 × on-vm-created COMPLETED", self.ctl("run sync-inventory --wait --events"))
+
+    def test_every_machine_gets_the_secret_and_every_node_has_the_key(self):
+        check = f"""--command 'test "$P" = {PASSWORD}' --secret db/password=P"""
+        for host in "n2", "db1", "db2":
+            self.ctl(f"job create on-{host} --on {host} {check}; clusterctl run on-{host} --wait")
+        keys = {machine.sh("cat /var/lib/carillon/pki/secret.key") for machine in self.machines}
+        self.assertEqual(len(keys), 1)
+
+    def test_every_console_is_on_the_network_and_needs_a_login(self):
+        self.assertRegex(self.output, r"https://10\.0\.0\.\d:7680/\S*ticket=")
+        for number in 1, 2, 3:
+            said = self.machines[0].sh(
+                f"""SSL_CERT_FILE=/var/lib/carillon/pki/authority.pem python3 -c \
+                'import urllib.request as r; r.urlopen("https://10.0.0.{number}:7680/api/v1/jobs")'""",
+                1,
+            )
+            self.assertIn("HTTP Error 401", said)
+
+    def test_the_operators_get_mail(self):
+        self.ctl("notification test ops@example.org")
+        self.assertIn("To: ops@example.org", self.network.mail.read_text())
+
+    def test_a_ticket_that_does_not_apply_leaves_the_running_node_alone(self):
+        machine = self.machines[1]
+        state = "systemctl show --property=MainPID carillon; cat /etc/carillon/*"
+        before = machine.sh(state)
+        command = self.join_command("n4")
+        self.assertIn("the node n2 is running on this machine", machine.sh(command, 64))
+        line, ticket, rest = command.replace("--name n4", "--name n2").split("\n", 2)
+        for wrong in ticket, ticket[:-4] + "abcd", "":
+            said = machine.sh(f"{line}\n{wrong}\n{rest}", None)
+            self.assertIn("nothing was started or stopped", said)
+        self.assertEqual(machine.sh(state), before)
+
+    def test_an_enrolment_over_old_data_can_be_repeated_after_each_step(self):
+        machine, command = self.machines[2], self.join_command("n3 --yes")
+        # These programs fail once the ticket has been redeemed, which ends the script at ever later steps.
+        mark = hashlib.sha256("\n".join(command.splitlines()[1:-1]).encode()).hexdigest()[:16]
+        redeemed = f"[ -e /var/lib/carillon-enrolment/carillon-{mark}/pki/certificate.pem ]"
+        for program, word in ("sed", "-i"), ("systemctl", "stop"), ("mv", "state"), ("sync", "-f"):
+            path = f"/usr/local/bin/{program}"
+            fault = f'if [ "$1" = {word} ] && {redeemed}; then exit 9; fi'
+            machine.write(path, f'#!/bin/sh\n{fault}\nexec /bin/{program} "$@"\n')
+            machine.sh(f"chmod 755 {path}\n{command}", 9)
+            machine.sh(f"rm {path}")
+        for _ in range(2):
+            machine.sh(command)
+            self.ctl("member list --wait-voters 3 --timeout 2m")
+        self.assertEqual(len(machine.sh("ls -d /var/lib/carillon/damaged-*/log").split()), 1)
+        machine.sh("test ! -e /var/lib/carillon-enrolment")
+        ticket = command.splitlines()[1]
+        self.assertEqual(machine.sh(f"grep -rlsF -D skip -e {ticket} /etc /var /run", None), "")
+        self.ctl("cluster check")
 
     def test_they_run_the_typescript_module_with_what_the_package_recommends(self):
         # Its jobs have the names of the other example's.
@@ -98,10 +141,12 @@ class ThreeMachines(unittest.TestCase):
             self.ctl("execution run sync-inventory --wait")
 
     @unittest.skipUnless(ALL, "--all")
-    def test_the_wiped_founder_joins_its_cluster_again(self):
-        cluster = json.loads(self.ctl("status -o json"))["cluster"]
-        self.machines[0].sh("systemctl stop carillon; rm -r /var/lib/carillon")
-        self.machines[0].sh("carillon-start --found", 78)
-        self.machines[0].sh("carillon-start")
-        status = "status -o json --endpoint 10.0.0.1:7600 || true"
-        until("it is a member again", lambda: f'"cluster":"{cluster}"' in self.ctl(status))
+    def test_a_wiped_node_and_a_removed_node_return_with_a_ticket(self):
+        self.machines[1].sh("systemctl stop carillon; rm -r /var/lib/carillon")
+        self.machines[1].sh("carillon-start", 78)
+        self.machines[1].sh(self.join_command("n2 --yes"))
+        self.ctl("member list --wait-voters 3 --timeout 2m")
+        self.ctl("member remove n2 --yes")
+        until("it has left", lambda: self.machines[1].show("ExecMainStatus") == "67")
+        self.machines[1].sh(self.join_command("n2"))
+        self.ctl("member list --wait-voters 3 --timeout 2m")

@@ -22,8 +22,17 @@ class Quickstart(unittest.TestCase):
             said, r"(?s)installed in /usr/bin: no build needed.*9 × on-vm-created COMPLETED"
         )
         self.machine.sh("test -d /home/alice/.local/state/carillon/quickstart/cluster/n3")
+        self.assertRegex(said, r"Web console: http://127\.0\.0\.1:768\d/\S*ticket=")
+        self.machine.sh("clusterctl job list --endpoint 127.0.0.1:7601", 77)
+        self.machine.sh(f"{AS_USER} clusterctl job get sync-inventory")
         self.machine.sh(f"{AS_USER} carillon-quickstart clean")
+        self.machine.sh("grep -rs cl_ /home/alice/.config", 1)
         self.assertEqual(self.machine.sh("find /home/alice/.local -type f"), "")
+
+    def test_without_namespaces_it_runs_its_job_and_says_what_is_unprotected(self):
+        restricted = "systemd-run --wait --pipe --quiet --property=RestrictNamespaces=yes"
+        said = self.machine.sh(f"{restricted} {AS_USER} carillon-quickstart")
+        self.assertRegex(said, r"(?s)can read the cluster's keys.*9 × on-vm-created COMPLETED")
 
     @unittest.skipUnless(ALL, "--all")
     def test_a_checkout_uses_the_package_and_kills_the_leader(self):
@@ -69,7 +78,9 @@ class WithoutThePackage(unittest.TestCase):
             cwd="/",
         )
         shutil.rmtree(clone)
-        self.machine.sh("systemd-run --service-type=notify '/opt/my tools/bin/clusterd' dev")
+        self.machine.sh(
+            "systemd-run --uid root --service-type=notify '/opt/my tools/bin/clusterd' dev"
+        )
         self.machine.sh(
             "'/opt/my tools/bin/clusterctl' --timeout 30s job create one --handler none"
         )

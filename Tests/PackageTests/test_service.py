@@ -8,6 +8,8 @@ import unittest
 from machine import ALL, Machine, downloaded, installed, manual, until
 
 AS_NOBODY = "setpriv --reuid=nobody --regid=nogroup --clear-groups"
+TOKEN = r"cl_[a-z0-9]{20}"
+CONFIG = "/etc/carillon/clusterd.json"
 
 
 class OneMachine(unittest.TestCase):
@@ -81,35 +83,53 @@ class OneMachine(unittest.TestCase):
             clusterctl execution run after --wait --timeout 60s"""
         )
 
-    def test_a_separate_worker(self):
-        self.addCleanup(self.machine.sh, "systemctl disable --now carillon-worker")
-        self.machine.sh(manual("A separate worker")[0])
-        until(
-            "it has a session",
-            lambda: "one" in self.machine.sh("clusterctl worker list -o name").split(),
-        )
-        self.machine.sh("systemctl stop carillon-worker")
-        self.assertEqual(self.machine.show("Result", "carillon-worker"), "success")
+    def test_only_the_founder_is_logged_in(self):
+        sh = self.machine.sh
+        sh(f"{AS_NOBODY} env HOME=/nonexistent clusterctl job create x --command true", 77)
+        self.assertEqual(sh("find /var/lib/carillon* -name admin.token -o -name logins.json"), "")
+        self.assertIn("ticket=", sh("clusterctl console --print"))
+        # The output was not a terminal.
+        key = sh("cat /var/lib/carillon/pki/secret.key").strip()
+        self.assertIn("sudo cat /var/lib/carillon/pki/secret.key", self.output)
+        logged = self.output + sh("journalctl --output export")
+        self.assertNotIn(key, logged)
+        self.assertNotRegex(logged, TOKEN)
 
     def test_a_host_joins_and_its_commands_reach_it(self):
         sh = self.machine.sh
         self.addCleanup(
             sh,
-            """systemctl disable --now carillon-worker; clusterctl access disable
+            """systemctl disable --now carillon-worker
             rm -r /etc/systemd/system/carillon-worker.service.d; systemctl daemon-reload""",
         )
-        sh("clusterctl access enable; useradd --create-home ann")
+        sh("useradd --create-home ann")
+        # The service first runs as its own user, and then as root.
+        first = sh("clusterctl worker join-command db1 --service 2>/dev/null")
+        sh(first)
+        owner = "stat -c %U /var/lib/carillon-worker/work/pki/key.pem"
+        self.assertEqual(sh(owner), "carillon-worker\n")
+        sh(first)
         label = 'note=%h ${HOME} "a" \\'
         join = f"clusterctl worker join-command db1 --service --user ann --label '{label}'"
-        sh(f'eval "$({join})"')
+        command = sh(f"{join} 2>/dev/null")
+        sh(command)
         sh("clusterctl job create touch --on host=db1 --command 'touch a /tmp/a'")
         sh("clusterctl execution run touch --wait --timeout 60s")
         self.assertEqual(sh("stat -c %U /home/ann/a /tmp/a"), "ann\nann\n")
         self.assertIn(label, sh("clusterctl worker get db1"))
-        self.assertEqual(sh("stat -c %U:%a /etc/carillon/worker.credentials"), "root:600\n")
+        for ticket in first.splitlines()[1], command.splitlines()[1]:
+            self.assertEqual(sh(f"grep -rlsF -D skip -e {ticket} /etc /var /run /tmp", None), "")
+        self.assertNotIn("ticket", sh("cat /etc/systemd/system/carillon-worker.service.d/*"))
+
+        pid = self.machine.show("MainPID", "carillon-worker")
         refused = sh("carillon-join --endpoint 127.0.0.1:7600 --slots 0", status=64)
         self.assertIn("nothing was started or stopped", refused)
-        self.assertEqual(self.machine.show("ActiveState", "carillon-worker"), "active")
+        self.assertRegex(sh(first, None), r"(?s)ticket.*nothing was started or stopped")
+        self.assertEqual(self.machine.show("MainPID", "carillon-worker"), pid)
+
+        sh(sh("clusterctl worker join-command pool --pool --service 2>/dev/null"))
+        self.assertEqual(sh("stat -c %U:%a /etc/carillon/worker.credentials"), "root:600\n")
+        sh("test ! -e /var/lib/carillon-worker/work/pki")
 
     @unittest.skipUnless(ALL, "--all")
     def test_the_watchdog_ends_a_node_that_hangs_and_no_other(self):
@@ -146,9 +166,51 @@ class FirstStart(unittest.TestCase):
     def test_a_wiped_node_founds_no_second_cluster(self):
         # With the file left behind, as by a carillon-start that was killed.
         self.machine.sh("echo CARILLON_ONCE=--found >/run/carillon-once; systemctl start carillon")
-        self.machine.sh("test ! -e /run/carillon-once; clusterctl status")
+        self.machine.sh("test ! -e /run/carillon-once; carillon-start --found; clusterctl status")
         self.machine.sh("systemctl stop carillon; rm -r /var/lib/carillon")
         self.assert_gives_up()
+
+    def test_the_caller_of_sudo_is_logged_in_and_a_terminal_shows_the_key(self):
+        sh = self.machine.sh
+        start = "SUDO_USER=ann script --quiet --return --command 'carillon-start --found' /dev/null"
+        # The first attempt cannot save the login, because the user has no home directory.
+        sh("useradd ann")
+        self.assertIn("ann is not logged in", sh(start, 75))
+        said = sh(f"install -d -o ann /home/ann; {start}")
+        self.assertIn(sh("cat /var/lib/carillon/pki/secret.key").strip(), said)
+        self.assertNotRegex(said, TOKEN)
+        sh("setpriv --reuid=ann --regid=ann --clear-groups --reset-env clusterctl access tokens")
+        sh("clusterctl job list", 77)
+        self.assertNotIn("recovery key", sh(start))
+
+    def test_an_address_is_saved_only_if_the_node_can_use_it(self):
+        sh = self.machine.sh
+        before = sh(f"cat {CONFIG}")
+        for flags, status, words in [
+            ("--found --address 10.9.9.9", 69, "does not belong to this host"),
+            ("--found --address 127.0.0.2:7600", 64, "omit the port"),
+            ("--found --address 'a\"/&'", 64, "invalid address"),
+            ("--found --address", 64, "needs a value"),
+            ("--found --rejoin", 64, "cannot be used together"),
+            ("--found --name n2", 64, "only be used with --ticket-stdin"),
+            ("--ticket-stdin --name n2", 64, "needs --name and --join"),
+            ("--ticket-stdin --name n2 --join 127.0.0.1:1 --listen n2", 64, "use HOST:PORT"),
+        ]:
+            with self.subTest(flags):
+                self.assertIn(words, sh(f"carillon-start {flags}", status))
+                self.assertEqual(sh("cat /etc/carillon/*; ls -A /var/lib/carillon"), before)
+        sh("carillon-start --found --address 127.0.0.2; carillon-start")
+        self.assertIn("127.0.0.2:7600", sh("clusterctl member list"))
+        self.assertIn("//127.0.0.2:7680/", sh("clusterctl console --print"))
+        self.assertLessEqual(
+            {*before.splitlines()} - {'  "console": true,'}, {*sh(f"cat {CONFIG}").splitlines()}
+        )
+
+    def test_the_founder_is_logged_in_with_an_outside_authority(self):
+        self.machine.sh("clusterctl cert init pki --node n1=127.0.0.1")
+        self.machine.use_outside_authority("n1", "127.0.0.1")
+        self.machine.sh(f"""sed -i '/"join"/,/]/d' {CONFIG}; carillon-start --found""")
+        self.machine.sh("clusterctl access tokens")
 
     def test_a_port_in_use(self):
         listen = (

@@ -5,26 +5,15 @@ evidence is a ledger that the jobs write on their machines, and the output of a 
 
 import json
 import shutil
-import subprocess
+import ssl
 import sys
 import time
 import unittest
 from collections import Counter
+from pathlib import Path
 
-from machine import (
-    BARE_ROOT,
-    DEB,
-    REPOSITORY,
-    WORK,
-    Machine,
-    deb_of_version,
-    installed,
-    manual,
-    plug,
-    run,
-    until,
-    with_package_file,
-)
+from machine import DEB, REPOSITORY, WORK, Machine, deb_of_version, manual, run, until
+from network import PASSWORD, Network, as_ann, set_up_as_in_the_manual, with_ssh
 from previous import previous_release
 
 # The arguments are the part's name and its duration.
@@ -40,12 +29,17 @@ JOBS = {
     "flow": "--step 'first -- /srv/part first 3' --step 'second:first -- /srv/part second 12'",
 }
 PARTS = "short", "long", "first", "second"
-KEY = "etc/carillon/keys"
-CERTIFICATES, SETTINGS, USE = manual("Three machines")
+DAY = 86_400
+# libfaketime hides the arguments of the first program that loads it, hence the second `env`.
+FAKED = """#!/bin/sh
+exec env LD_PRELOAD=/usr/lib/libfaketimeMT.so.1 FAKETIME_TIMESTAMP_FILE=/srv/clock \\
+  FAKETIME_CACHE_DURATION=1 FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0 \\
+  CARILLON_CLOCK_GUARD=false env "/usr/real/${0##*/}" "$@"
+"""
 
 
-def machine_of_previous_release():
-    """Returns a package with the programs of the previous release, and the files of a machine that has it."""
+def with_previous_release():
+    """Returns the files of a machine whose package has the programs of the previous release."""
     programs = previous_release()
     folder = WORK / "release"
     folder.mkdir()
@@ -54,65 +48,76 @@ def machine_of_previous_release():
         (folder / name).symlink_to(programs / name.replace("failover", "clusterctl"))
     flags = "--out", folder, "--bin", folder, "--only", "deb", "--compression", "none"
     run(REPOSITORY / "tools/package", *flags)
-    machine = with_package_file(Machine("release", [BARE_ROOT]))
-    machine.sh("rm carillon_*.deb")
+    machine = Machine("release", with_ssh())
+    machine.sh("dpkg --purge carillon; rm carillon_*.deb")
     shutil.copy(next(folder.glob("*.deb")), machine.root / "srv")
     machine.sh("apt install ./carillon_*.deb")
     return machine.as_layers()
 
 
+def with_faked_clock():
+    """Returns the files of a machine whose programs add the offset in /srv/clock to the time."""
+    machine = Machine("faked", with_ssh())
+    shutil.copy(
+        next(Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1")), machine.root / "usr/lib"
+    )
+    machine.write("/srv/clock", "+0")
+    machine.sh("mkdir /usr/real; mv /usr/bin/cluster{d,ctl} /usr/real")
+    for name in "clusterd", "clusterctl":
+        machine.write(f"/usr/bin/{name}", FAKED)
+    machine.sh("chmod 755 /usr/bin/cluster{d,ctl}")
+    return machine.as_layers()
+
+
 class Story(unittest.TestCase):
     def setUp(self):
-        self.nodes, self.machines, self.layers, self.variables = {}, [], installed(), ":"
-        self.workstation = Machine("workstation", installed()).boot()
-        self.addCleanup(self.workstation.discard)
-        plug(self.workstation, 100, self.workstation)
-        self.mail = self.workstation.folder / "mail"
-        server = subprocess.Popen(
-            [
-                "nsenter",
-                f"--target={self.workstation.pid}",
-                "--net",
-                REPOSITORY / ".venv/bin/python",
-            ]
-            + "-u -m aiosmtpd --nosetuid --listen 10.0.0.100:25".split(),
-            stdout=self.enterContext(self.mail.open("w")),
-        )
-        self.addCleanup(server.wait)
-        self.addCleanup(server.terminate)
+        self.network = Network(self.addCleanup)
+        self.mail, self.workstation = self.network.mail, self.network.hub
+        self.nodes, self.machines, self.layers, self.variables = {}, [], with_ssh(), ":"
 
     def say(self, text):
         print(time.strftime("%T"), text, file=sys.stderr, flush=True)
 
     def admin(self, script):
-        return self.workstation.sh(f"{self.variables}\n{script}")
+        return as_ann(self.workstation, f"cd /srv; {self.variables}\n{script}")
 
-    def boot(self, number):
-        machine = Machine(f"m{number}", self.layers).boot()
-        self.addCleanup(machine.discard)
-        plug(machine, number, self.workstation)
+    def boot(self, name):
+        machine = self.network.boot(name, self.layers)
         machine.write("/srv/part", PART)
         machine.sh("chmod 755 part; install -m 666 /dev/null ledger")
-        self.nodes[number] = machine
         self.machines.append(machine)
+        if not name.startswith("db"):
+            self.nodes[name] = machine
         return machine
 
-    def configure(self, number):
-        """Copies the certificates and the key, and runs the block that writes the configuration."""
-        machine, first = self.nodes.get(number) or self.boot(number), self.machines[0]
-        run("cp", "-aT", self.workstation.root / "srv/pki", machine.root / "srv/pki")
-        if machine is not first:
-            run("cp", "-aT", first.root / KEY, machine.root / KEY)
-        machine.sh(f"name=n{number} address=10.0.0.{number}\n" + SETTINGS.split("\n", 1)[1])
-        return machine
+    def await_voters(self, count):
+        self.admin(f"clusterctl member list --wait-voters {count} --timeout 5m")
 
-    def start_work(self, shell):
+    def join(self, *names):
+        """Adds nodes with the manual's command."""
+        (command,) = [line for line in manual("Several machines")[0].splitlines() if "n2" in line]
+        for name in names:
+            self.nodes.get(name) or self.boot(name)
+            self.admin(command.replace("n2", name))
+        self.await_voters(len(self.nodes))
+
+    def join_by_hand(self, *names, flags=""):
+        """Adds nodes with certificates of an outside CA, which the workstation keeps."""
+        for name in names:
+            machine, address = self.nodes.get(name) or self.boot(name), f"10.0.0.{name[1:]}"
+            self.admin(f"clusterctl cert init pki --node {name}={address}")
+            run("cp", "-aT", self.workstation.root / "srv/pki", machine.root / "srv/pki")
+            machine.use_outside_authority(name, address)
+            if flags is not None:
+                machine.sh(f"sudo carillon-start {flags}")
+
+    def start_work(self):
         self.first = (int(time.time()) + 15) // 5 * 5
         start = time.strftime("%FT%TZ", time.gmtime(self.first))
-        shell("""clusterctl notification setup --smtp smtp://10.0.0.100 --smtp-plaintext \
+        self.admin("""clusterctl notification setup --smtp smtp://10.0.0.100 --smtp-plaintext \
             --from carillon@example.org --operators ops@example.org""")
         for job, flags in JOBS.items():
-            shell(f"""clusterctl job create {job} {flags} --notify ops@example.org
+            self.admin(f"""clusterctl job create {job} {flags} --notify ops@example.org
                 clusterctl schedule create {job} --job {job} --every {PERIOD}s --start {start} \
                   --overlap allow""")
         self.await_work()
@@ -149,65 +154,88 @@ class Story(unittest.TestCase):
         self.assertEqual(self.mail.read_text(), "", f"mail after {stage}")
         self.say(f"{stage}: {len(expected) // 2} parts have run once")
 
-    def one_machine_and_then_three(self):
-        machine = self.boot(1)
-        machine.sh(manual("One machine")[0])
-        self.start_work(machine.sh)
-        self.admin(CERTIFICATES)
-        self.configure(1)
-        restart, move, wait = manual("From one machine to three")
-        self.assertIn("clusterctl member move n1 10.0.0.1:7600", machine.sh(restart))
-        self.admin(move)
-        self.variables = move.splitlines()[0]
-        for number in 2, 3:
-            self.configure(number).sh("sudo carillon-start")
-        self.admin(wait)
+    def grow_from_one_machine(self):
+        self.workstation = self.boot("n1")
+        self.admin(manual("One machine")[0])
+        self.start_work()
+        (block,) = manual("From one machine to three")
+        self.admin(block)
+        self.variables = next(line for line in block.splitlines() if line.startswith("export"))
+        self.join("n2", "n3")
         self.check_promise("growing to three")
-
-    def three_machines(self):
-        self.admin(CERTIFICATES)
-        for number in 1, 2, 3:
-            self.configure(number).sh("sudo carillon-start" + " --found" * (number == 1))
-        # The rest of the block applies the examples, which may need the newer release.
-        self.variables, wait = USE.splitlines()[:2]
-        self.admin(wait)
-        self.start_work(self.admin)
-
-    def five_machines(self):
-        certificates, wait = manual("More machines")
-        self.admin(certificates)
-        for number in 4, 5:
-            self.configure(number).sh("sudo carillon-start")
-        self.admin(wait)
-        self.check_promise("growing to five")
 
     def upgrade(self, deb):
         backup, step = manual("Upgrading a cluster", "operate/upgrading.md")
         self.admin(backup)
-        for number, machine in self.nodes.items():
+        # The manual says how to use the new clusterctl before it is installed.
+        shutil.copy(deb, self.workstation.root / "srv/new.deb")
+        self.admin("dpkg-deb -x new.deb new")
+        for name, machine in self.nodes.items():
             machine.sh("rm carillon_*.deb")
             shutil.copy(deb, machine.root / "srv")
-            pid, block = machine.show("MainPID"), step.replace("drain n1", f"drain n{number}")
-            # The manual says how to use the new clusterctl before it is installed.
-            machine.sh(f"""{self.variables}
-                dpkg-deb -x carillon_*.deb new; PATH=$PWD/new/usr/bin:$PATH
-                {block.replace("--wait-voters 3", "--wait-voters 5")}""")
+            pid, block = machine.show("MainPID"), step.replace("drain n1", f"drain {name}")
+            block = block.replace("--wait-voters 3", f"--wait-voters {len(self.nodes)}")
+            block = block.replace("sudo apt install ./", f"ssh {name} sudo apt install /srv/")
+            self.admin(f"set -f; PATH=$PWD/new/usr/bin:$PATH\n{block}")
             self.assertNotIn(machine.show("MainPID"), (pid, "0"))
-        self.layers = installed()
+        self.layers = with_ssh()
         self.check_promise("the upgrade")
 
-    def replace(self):
-        """Replaces the leader's machine, which is the hardest case."""
-        name = json.loads(self.admin("clusterctl status -o json"))["leader"]
+    def switch_off_as_leader(self, name):
+        """Replacing the leader's machine is the hardest case."""
+        if json.loads(self.admin("clusterctl status -o json"))["leader"] != name:
+            self.admin(f"clusterctl leader transfer {name}")
         self.admin(f"clusterctl member drain {name} --timeout 5m")
-        self.nodes.pop(int(name[1:])).power_off()
-        self.configure(int(name[1:])).sh("sudo carillon-start")
-        self.admin(manual("More machines")[1])
+        self.nodes.pop(name).power_off()
+
+    def replace_with_one_command(self):
+        self.switch_off_as_leader("n3")
+        self.boot("spare")
+        self.nodes["n3"] = self.nodes.pop("spare")
+        (command,) = manual("Replacing a machine")
+        self.assertEqual(len(command.splitlines()), 1)
+        self.admin(command)
+        until("n3 has moved", lambda: "10.0.0.3:" not in self.admin("clusterctl member list"))
+        self.await_voters(len(self.nodes))
         self.check_promise("the replacement")
 
-    def recover_and_restore(self):
-        restore, recover, start_empty = manual("With the package", "operate/restoring.md")
-        wait = "clusterctl member list --wait-voters 3 --timeout 5m"
+    def let_three_years_pass(self):
+        """The clocks advance by less than a certificate lasts, and nobody runs a command meanwhile."""
+        self.admin("; ".join(f"clusterctl job delete {job} --live cancel --yes" for job in JOBS))
+        running = [machine for machine in self.machines if machine.pid]
+        services = "systemctl show --property=MainPID carillon carillon-worker"
+        processes = [machine.sh(services) for machine in running]
+
+        def end_of_certificate(machine):
+            (file,) = machine.root.glob("var/lib/carillon*/**/pki/certificate.pem")
+            end = run("openssl", "x509", "-noout", "-enddate", "-in", file).strip().split("=")[1]
+            return ssl.cert_time_to_seconds(end)
+
+        for days in range(55, 1101, 55):
+            for machine in running:
+                machine.write("/srv/clock.new", f"+{days}d")
+                (machine.root / "srv/clock.new").rename(machine.root / "srv/clock")
+            needed = time.time() + (days + 56) * DAY
+            for machine in running:
+                until(
+                    f"{machine.name} has renewed its certificate after {days} days",
+                    lambda machine=machine, needed=needed: end_of_certificate(machine) > needed,
+                    180,
+                )
+        self.assertEqual([machine.sh(services) for machine in running], processes)
+        self.say("three years have passed")
+
+        # Only new connections check the certificates.
+        for machine in running:
+            machine.sh("systemctl try-restart carillon carillon-worker")
+        self.await_voters(3)
+        for host in "db1", "db2", "n3":
+            self.admin(f"""clusterctl job create on-{host} --on {host} --secret db/password=P \
+                  --command 'test "$P" = {PASSWORD}' --timeout 1m
+                clusterctl run on-{host} --wait --timeout 2m""")
+
+    def recover(self, join):
+        _, recover, start_empty = manual("With the package", "operate/restoring.md")
         # This shows that the mail server would have received a mail.
         self.admin("clusterctl notification test ops@example.org")
         self.assertIn("ops@example.org", self.mail.read_text())
@@ -217,43 +245,68 @@ class Story(unittest.TestCase):
             "clusterctl job create after-the-backup --command true; clusterctl cluster check"
         )
 
-        for number in 3, 4, 5:
-            self.nodes.pop(number).power_off()
+        for name in "n3", "n4", "n5":
+            self.nodes.pop(name).power_off()
         for machine in self.nodes.values():
             machine.sh("sudo systemctl stop carillon")
-        self.nodes[1].sh(recover)
-        self.nodes[2].sh(start_empty)
-        self.configure(3).sh("sudo carillon-start")
-        self.admin(f"{wait}; clusterctl job get after-the-backup")
+        self.nodes["n1"].sh(recover)
+        if join == self.join_by_hand:
+            self.nodes["n2"].sh(start_empty)
+        join("n2", "n3")
+        self.await_voters(3)
+        self.admin("clusterctl job get after-the-backup")
         self.await_work()
         self.say("the recovered cluster works")
 
-        for number in 1, 2, 3:
-            self.nodes.pop(number).power_off()
-        machine = self.configure(1)
+    def restore_with_an_outside_authority(self):
+        for name in "n1", "n2", "n3":
+            self.nodes.pop(name).power_off()
+        self.join_by_hand("n1", flags=None)
+        machine = self.nodes["n1"]
         shutil.copyfile(
             self.workstation.root / "srv/monday.carillon", machine.root / "srv/monday.carillon"
         )
-        machine.sh(restore)
-        for number in 2, 3:
-            self.configure(number).sh("sudo carillon-start")
-        self.admin(f"{wait}; clusterctl release --yes")
+        machine.sh(manual("With the package", "operate/restoring.md")[0])
+        self.join_by_hand("n2", "n3")
+        self.await_voters(3)
+        self.admin("clusterctl release --yes")
         jobs = self.admin("clusterctl job list -o name").split()
         self.assertEqual([job for job in jobs if "backup" in job], ["before-the-backup"])
         self.await_work()
         self.admin("clusterctl cluster check --full --timeout 2m")
 
+    def test_five_machines_a_replacement_and_three_years(self):
+        self.layers = with_faked_clock()
+        self.workstation, *_ = [self.boot(name) for name in ("n1", "n2", "n3", "db1", "db2")]
+        self.assertIn("ticket=", set_up_as_in_the_manual(self.workstation))
+        self.await_voters(3)
+        self.start_work()
+        self.replace_with_one_command()
+        self.let_three_years_pass()
+
     def test_a_cluster_that_begins_on_one_machine(self):
-        self.one_machine_and_then_three()
-        self.five_machines()
+        self.grow_from_one_machine()
+        self.join("n4", "n5")
+        self.check_promise("growing to five")
         self.upgrade(deb_of_version("9"))
-        self.replace()
-        self.recover_and_restore()
+        self.recover(self.join)
 
     def test_a_cluster_that_begins_with_the_previous_release(self):
-        self.layers = machine_of_previous_release()
-        self.three_machines()
-        self.five_machines()
+        self.layers = with_previous_release()
+        self.admin(
+            "clusterctl cert init pki --node n1=10.0.0.1; clusterctl secret key new pki/secret.key"
+        )
+        self.join_by_hand("n1", flags="--found")
+        self.join_by_hand("n2", "n3", "n4", "n5")
+        self.variables = """export CARILLON_ENDPOINTS=10.0.0.1:7600,10.0.0.2:7600,10.0.0.3:7600
+            export CARILLON_TLS_AUTHORITY=/srv/pki/authority.pem"""
+        self.await_voters(5)
+        self.admin("clusterctl access enable")
+        self.start_work()
         self.upgrade(DEB)
-        self.replace()
-        self.recover_and_restore()
+        self.switch_off_as_leader("n3")
+        self.join_by_hand("n3")
+        self.await_voters(5)
+        self.check_promise("the replacement")
+        self.recover(self.join_by_hand)
+        self.restore_with_an_outside_authority()

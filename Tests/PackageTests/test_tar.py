@@ -67,6 +67,8 @@ class OnGlibc234(unittest.TestCase):
 
         cls.address = f"127.0.0.1:{free_port()}"
         node = f"clusterd --name n1 --listen {cls.address} --data /data --found --workers 1"
+        # A chroot has no namespaces in which the node could hide its keys.
+        node += " --worker-isolation none"
         cluster = cls.enterClassContext(Cluster(0))
         cluster.environment = ENVIRONMENT
         cluster.spawn("n1", *cls.inside(f"{node} >/log 2>&1"))

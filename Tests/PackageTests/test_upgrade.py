@@ -2,9 +2,36 @@
 
 import unittest
 
-from machine import ALL, DEB, Machine, deb_of_version, installed, until
+from machine import ALL, DEB, Machine, deb_of_version, downloaded, installed, until
 
 CONFIG = "/etc/carillon/clusterd.json"
+
+
+class FromConffiles(unittest.TestCase):
+    def test_the_edited_files_of_0_6_0_stay_without_a_question_and_still_apply(self):
+        machine = Machine("conffiles", downloaded()[0]).boot()
+        self.addCleanup(machine.discard)
+        files = {
+            CONFIG: '{"name": "old", "workers": 0, "data": "/var/lib/carillon"}',
+            "/etc/carillon/worker.env": """CARILLON_ENDPOINTS=127.0.0.1:7600
+CARILLON_WORKER_FLAGS="--slots 4 --name by-hand"\n""",
+        }
+        fields = (
+            "Package: carillon\nVersion: 0.6.0\nArchitecture: all\nMaintainer: a\nDescription: a\n"
+        )
+        machine.write("/srv/old/DEBIAN/control", fields)
+        machine.write("/srv/old/DEBIAN/conffiles", "".join(f"{path}\n" for path in files))
+        for path in files:
+            machine.write(f"/srv/old{path}", "as shipped")
+        machine.sh("dpkg-deb --build old; dpkg --install old.deb")
+        for path, text in files.items():
+            machine.write(path, text)
+        machine.sh("apt install --no-install-recommends ./carillon_*.deb")
+        self.assertEqual({path: machine.sh(f"cat {path}") for path in files}, files)
+        machine.make_insecure()
+        machine.sh("carillon-start --found; systemctl start carillon-worker")
+        until("it has a session", lambda: "by-hand" in machine.sh("clusterctl worker list"))
+        machine.sh("dpkg --purge carillon; test ! -e /etc/carillon")
 
 
 class Upgrade(unittest.TestCase):
@@ -53,13 +80,16 @@ class Upgrade(unittest.TestCase):
         self.assert_runs_with_its_data(is_restarted=True)
 
     def test_data_survives_all_but_purge(self):
-        self.machine.sh("systemctl enable --now carillon-worker; apt remove carillon")
+        self.machine.sh(
+            'eval "$(clusterctl worker join-command db1 --service)"; apt remove carillon'
+        )
         self.machine.sh("test ! -e /usr/bin/clusterd; test ! -e /usr/share/carillon")
         self.assertEqual(self.machine.sh("grep -lsx clusterd /proc/*/comm", None), "")
         self.machine.sh("apt install ./carillon_*.deb")
         self.assert_runs_with_its_data(is_restarted=True)
         self.assertEqual(self.machine.show("ActiveState", "carillon-worker"), "active")
 
+        self.machine.write("/etc/carillon/keys/secret.key", "from an earlier release")
         self.assertIn("secret.key is kept", self.machine.sh("apt purge carillon"))
         self.machine.sh("cd /etc; rm carillon/keys/secret.key; rmdir carillon/keys carillon")
         left = self.machine.sh("find /etc /usr /var/lib /run -iname '*carillon*'")

@@ -89,8 +89,7 @@ stage_programs() {
 stage_manual() {
   cp -r docs/. "$1"
   rm -r "$1/internals"
-  # clusterd.json names this path. Changing that file would make dpkg interrupt the upgrade with a
-  # question on every machine where it has been edited.
+  # The clusterd.json of existing machines names this path.
   printf 'See [Configuration](reference/configuration.md).\n' >"$1/configuration.md"
   sed '/^## Internals$/,$d' docs/README.md >"$1/README.md"
   # Links to files that are not shipped become plain text. The others become relative to the manual.
@@ -155,5 +154,5 @@ stage_service() {
   for unit in "$from"/systemd/*.service; do
     filled "$unit" "HARDENING=$(<$from/systemd/hardening)" >"$1/${unit##*/}"
   done
-  cp $from/{clusterd.json,worker.env,service.sh,apparmor-profile,carillon-start,carillon-join} "$1"
+  cp $from/{clusterd.json,service.sh,apparmor-profile,carillon-start,carillon-join} "$1"
 }

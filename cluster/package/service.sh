@@ -6,22 +6,65 @@ apparmor_profile=/etc/apparmor.d/carillon
 
 has_systemd() { [ -d /run/systemd/system ]; }
 
-# check_node [FLAG…]: succeeds if the node would start. The check runs as the node's user, with the unit's
-# environment instead of the caller's. On failure, clusterd prints the reason.
-# shellcheck disable=SC2120 # postinst gives no flags.
-check_node() (
+# as_user USER COMMAND…: runs the command without the caller's environment. Root uses it for every file in a
+# service's directories, where it must not follow a link.
+as_user() (
+  cd /
+  account=$1
+  shift
+  setpriv --reuid="$account" --regid="$(id -g "$account")" --init-groups --reset-env "$@"
+)
+
+# as_node COMMAND…: runs the command as the node's user, with the unit's groups and environment.
+as_node() (
   cd /
   variables='' groups=$(id -G carillon | tr ' ' ,)
   if has_systemd; then
     for group in $(systemctl show --property=SupplementaryGroups --value carillon.service); do
       groups=$groups,$(getent group "$group" | cut -d: -f3)
     done
+    variables=$(systemctl show --property=Environment --value carillon.service)
   fi
-  ! has_systemd || variables=$(systemctl show --property=Environment --value carillon.service)
   # systemctl quotes them for a shell.
-  eval "set -- $variables /usr/bin/clusterd check --config $config \"\$@\""
-  setpriv --reuid=carillon --regid=carillon --groups="$groups" env -i "$@" >/dev/null
+  eval "set -- $variables \"\$@\""
+  setpriv --reuid=carillon --regid=carillon --groups="$groups" env -i "$@"
 )
+
+# check_node [FLAG…]: succeeds if the node would start. On failure, clusterd prints the reason.
+# shellcheck disable=SC2120 # postinst gives no flags.
+check_node() { as_node /usr/bin/clusterd check --config "$config" "$@" >/dev/null; }
+
+# A ticket is redeemed into a staging directory, so that a refused one leaves a running service alone. The
+# directory is named after the ticket's hash, so that a repeated command continues with the same private key.
+# The ticket itself is only ever in a variable and a pipe.
+read_ticket() {
+  ticket=$(cat)
+  mark=$(printf '%s' "$ticket" | sha256sum | cut -c 1-16)
+}
+
+# is_enrolled USER DATA: succeeds if the certificates in the data directory come from this ticket.
+is_enrolled() { as_user "$1" test -e "$2/pki/enrolled-$mark"; }
+
+# prepare_staging USER: creates the directory for this ticket, and deletes that of an earlier one.
+prepare_staging() {
+  staging=/var/lib/carillon-enrolment/$1-$mark
+  install -d -m 0711 "${staging%/*}"
+  for other in "${staging%-*}"-????????????????; do [ "$other" = "$staging" ] || rm -rf "$other"; done
+  install -d -m 0700 -o "$1" -g "$1" "$staging"
+}
+
+# install_enrolment USER DATA: replaces the certificates of a stopped service with the staged ones.
+install_enrolment() {
+  # shellcheck disable=SC2016 # the inner shell expands them
+  as_user "$1" sh -ec 'umask 022; mkdir -p "$2"; cd "$2"; rm -rf pki.new; cp -a "$1/pki" pki.new
+    touch "pki.new/enrolled-$3"; sync -f .; rm -rf pki; mv pki.new pki; sync .' - "$staging" "$2" "$mark"
+  discard_staging
+}
+
+discard_staging() {
+  rm -rf "$staging"
+  rmdir --ignore-fail-on-non-empty "${staging%/*}"
+}
 
 # end_attempts: runs after a service's main process has exited. Kills all processes left in the service's
 # control group, except background processes that finished attempts were allowed to keep.

@@ -14,7 +14,7 @@ import receivers
 from aiosmtpd.controller import Controller
 from aiosmtpd.smtp import Envelope
 from load import MIB, kernel_bytes
-from machine import BARE_ROOT, WORK, Machine, manual, run, until, with_package_file
+from machine import BARE_ROOT, WORK, Machine, run, until, with_package_file
 
 from .records import Mail, Sample, append
 
@@ -35,7 +35,7 @@ class Site:
             install -m 666 /dev/null ledger; useradd -m deploy; ssh-keygen -q -t ed25519 -N '' -f key
             install -D -m 644 key.pub ~deploy/.ssh/authorized_keys""")
         names = " ".join(f"--node {name}={ADDRESSES[name]}" for name in [*NODES, "mail"])
-        base.sh(f"clusterctl cert init pki {names}")
+        base.sh(f"clusterctl cert init pki {names}; clusterctl secret key new pki/secret.key")
         layers = base.as_layers()
         # Only apt needed this machine's network.
         if ctypes.CDLL(None).unshare(CLONE_NEWNET):
@@ -93,18 +93,19 @@ class Site:
         return json.loads(self.admin("clusterctl status -o json --timeout 1m 2>/dev/null"))
 
     def found(self) -> None:
-        settings, key = manual("Three machines")[1].split("\n", 1)[1], "/etc/carillon/keys"
         for name in NODES:
             machine = self.machines[name]
-            machine.sh(f"name={name} address={ADDRESSES[name]}\n{settings}")
-            if name != "n1":
-                run("cp", "-aT", f"{self.machines['n1'].root}{key}", f"{machine.root}{key}")
+            machine.use_outside_authority(name, ADDRESSES[name])
+            # The workstation enables access control below, which also logs it in.
+            machine.make_insecure()
             machine.sh("carillon-start --found" if name == "n1" else "carillon-start")
         self.admin(f"""clusterctl member list --wait-voters 3 --timeout 5m; clusterctl access enable
             clusterctl notification setup --smtp smtp://{ADDRESSES["mail"]} \
               --trust pki/authority.pem --from carillon@example.org""")
         for name in HOSTS:
-            self.admin(f"clusterctl worker join-command {name} --service --label role=app >join")
+            self.admin(
+                f"clusterctl worker join-command {name} --service --general --label role=app >join"
+            )
             self.machines[name].sh(self.admin("cat join"))
 
     def sample(self, name: str, unit: str) -> None:
