@@ -129,6 +129,10 @@ class EveryVariantTests(unittest.TestCase):
                 self.assertIs(each["securityContext"]["allowPrivilegeEscalation"], False, where)
                 self.assertEqual(each["securityContext"]["capabilities"], {"drop": ["ALL"]})
 
+    def test_the_nodes_leave_access_control_to_the_admin_pod(self):
+        self.assertEqual(variables(render(), "node")["CARILLON_INSECURE"], "true")
+        self.assertEqual(variables(render(), "admin")["ACCESS_CONTROL"], "true")
+
     def test_a_tag_may_be_a_number(self):
         for tag in 0, 2, 20270105, "1.10":
             values = {"image": {"repository": "example.org/carillon", "tag": tag}}

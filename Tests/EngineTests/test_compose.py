@@ -37,6 +37,11 @@ class Compose(DockerTest):
         self.assertTrue(
             self.authority.stat().st_mode & 0o004, "a worker's container cannot read the copy"
         )
+        if not (self.directory / ".config").exists():
+            anonymous = self.cluster.control("job", "list", check=False)
+            self.assertEqual(anonymous.returncode, 77, anonymous.stderr)
+            grant = "exec -T n1 clusterctl access grant alice admin -o name".split()
+            self.cluster.control("login", input=self.compose(*grant).stdout)
         self.cluster.control("member", "list", "--wait-voters", "3", "--timeout", "60s")
 
     def is_updated(self, node):
@@ -72,12 +77,11 @@ class Compose(DockerTest):
         )
 
     def test_an_update_loses_no_write_and_interrupts_no_job(self):
-        self.configure(NODE_SLOTS=0, WORKER_REPLICAS=2)
+        self.configure(NODE_SLOTS=0)
         self.up()
         token = self.cluster.control("access", "grant", "workers", "worker", "-o", "name").stdout
-        self.configure(WORKER_TOKEN=token.strip())
+        self.configure(WORKER_REPLICAS=2, WORKER_TOKEN=token.strip())
         self.compose("up", "--wait")
-        self.cluster.control("access", "enable")
         seen = self.cluster.run_command("ls /etc/carillon/tls /var/lib/carillon")
         self.assertCountEqual(
             [word for word in seen.split() if ":" not in word], ["authority.pem", "home", "worker"]

@@ -87,9 +87,10 @@ class Image(DockerTest):
         directory = new_directory()
         shutil.chown(directory, 12345)
         other_user = ["--user=12345:0", f"--volume={directory}:/var/lib/carillon"]
+        node_flags = ["--found", "--workers=1", "--worker-isolation=none"]
         for command, options, home in [
-            (["--found", "--workers=1"], [], "/var/lib/carillon/home"),
-            (["--found", "--workers=1"], other_user, "/var/lib/carillon/home"),
+            (node_flags, [], "/var/lib/carillon/home"),
+            (node_flags, other_user, "/var/lib/carillon/home"),
             (
                 ["dev", "--worker-environment", "PATH"],
                 ["--user=12345", "--tmpfs=/tmp"],

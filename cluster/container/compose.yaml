@@ -3,14 +3,16 @@
 #   tools/package --out cluster/container/dist
 #   docker compose --file cluster/container/compose.yaml up --build --wait
 #
-# Access control is disabled by default, so the ports are published on the loopback interface only.
+# The cluster has access control, and clusterctl in the container n1 is logged in as its admin. The ports are
+# published on the loopback interface only.
 #
 # These variables can be set in a file named .env next to this one:
 #
 #   CARILLON_NODE_SLOTS       The number of jobs that each node runs at once (default: 4).
 #   CARILLON_WORKER_REPLICAS  The number of worker containers (default: 0).
 #   CARILLON_WORKER_DRAIN     The seconds for which a stopping worker may finish its jobs (default: 600).
-#   CARILLON_WORKER_TOKEN     The workers' token, which they need once access control is enabled.
+#   CARILLON_WORKER_TOKEN     The workers' token, from 'clusterctl access grant workers worker -o name'.
+#   CARILLON_INSECURE         If true, a new cluster has no access control, and metrics need no token.
 name: carillon
 
 x-node: &node
@@ -34,6 +36,10 @@ x-environment: &environment
   CARILLON_METRICS: 0.0.0.0:7690
   CARILLON_CONSOLE_HOSTS: localhost
   CARILLON_WORKERS: ${CARILLON_NODE_SLOTS:-4}
+  # A container cannot hide the node's keys from jobs, so the node would otherwise run none. If your jobs must not
+  # see those keys, set CARILLON_NODE_SLOTS to 0, and use the workers.
+  CARILLON_WORKER_ISOLATION: none
+  CARILLON_INSECURE: ${CARILLON_INSECURE:-false}
   CARILLON_TLS_DIRECTORY: /etc/carillon/tls
   CARILLON_KEY_FILE: /etc/carillon/tls/secret.key
   # Used by clusterctl inside the container.

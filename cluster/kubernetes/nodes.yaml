@@ -85,6 +85,10 @@ spec:
               value: 0.0.0.0:7680
             - name: CARILLON_METRICS
               value: 0.0.0.0:7690
+            # The nodes found their cluster without access control, because the admin pod or the operator
+            # enables it, with tokens that are stored in Secrets. This also keeps /metrics open for the preStop hook.
+            - name: CARILLON_INSECURE
+              value: "true"
             - name: CARILLON_LOG_FORMAT
               value: json
             - name: CARILLON_TLS_AUTHORITY

@@ -29,6 +29,11 @@ class ComposeTests(unittest.TestCase):
             for port in service.get("ports", []):
                 self.assertRegex(port, r"^127\.0\.0\.1:")
 
+    def test_the_nodes_are_insecure_only_on_request(self):
+        for name in "n1", "n2", "n3":
+            variables = COMPOSE["services"][name]["environment"]
+            self.assertEqual(variables["CARILLON_INSECURE"], "${CARILLON_INSECURE:-false}")
+
     def test_the_founder_and_the_workers_know_every_node(self):
         nodes = [COMPOSE["services"][name]["environment"] for name in ("n1", "n2", "n3")]
         addresses = ",".join(node["CARILLON_ADVERTISE"] for node in nodes)

@@ -108,6 +108,10 @@ spec:
             - name: CARILLON_METRICS_TOKEN_FILE
               value: /etc/carillon/metrics/token
             {{- end }}
+            # The nodes found their cluster without access control, because the admin pod or the operator
+            # enables it, with tokens that are stored in Secrets. This also keeps /metrics open for the preStop hook.
+            - name: CARILLON_INSECURE
+              value: "true"
             - name: CARILLON_LOG_FORMAT
               value: json
             - name: CARILLON_TLS_AUTHORITY
