@@ -20,8 +20,8 @@ extension WorkerOptions {
       users.allSatisfy({ $0.id != 0 })
     else {
       return """
-        worker '\(name)' \(cause): run a separate worker on a host with user namespaces, start it as root \
-        with only other users in --worker-users, or accept the risk with --worker-isolation none
+        worker '\(name)' \(cause): run a separate worker on a host with user namespaces, start it as \
+        root with only other users in --worker-users, or accept the risk with --worker-isolation none
         """
     }
     for file in hidden.compactMap(HostFiles.resolved) where HostFiles.isFile(file) {
@@ -34,7 +34,7 @@ extension WorkerOptions {
     return nil
   }
 
-  /// A container engine mounts its volumes outside the job's mount namespace, so nothing is hidden in them.
+  /// A container engine mounts volumes outside the job's mount namespace, so they hide nothing.
   func checkVolumes(of launch: Launch) throws(HandlerProgram.Refusal) {
     guard requiresHiding, rules.isolation != .off else { return }
     let volumes = launch.launcherOptions.filter { $0.key == "volumes" }.flatMap {

@@ -96,9 +96,9 @@ extension StateMachine {
     return copy
   }
 
-  /// A worker on an added host, or one that takes only selected work, is there for its host's own work. It
-  /// gets the keys and commands of others only if their `worker_selector` asks for that, or if no other
-  /// worker can take them.
+  /// A worker on an added host, or one that takes only selected work, is there for its host's own work.
+  /// It gets the keys and commands of others only if their `worker_selector` asks for that, or if no
+  /// other worker can take them.
   private func isSpared(_ session: SessionState, from host: AddedHost, _ kind: ReadyIndex.KindName)
     -> Bool
   {
