@@ -11,13 +11,18 @@ struct JobVersionService {
   let context: ServiceContext
 
   func register(into router: inout Router) {
-    read(&router, Methods.JobService.listJobVersions, .listJobVersions) {
-      (page: inout ListJobVersionsResponse) in
-      for index in page.versions.indices { page.versions[index].hidePasswords() }
+    readByRequest(&router, Methods.JobService.listJobVersions, .listJobVersions) { request in
+      let schemas = schemas(ofJob: (try? ListJobVersionsRequest(decoding: request))?.job)
+      return { (page: inout ListJobVersionsResponse) in
+        let passwords = Passwords(schemas: schemas)
+        for index in page.versions.indices { page.versions[index].maskChanges(passwords) }
+      }
     }
-    read(&router, Methods.JobService.getJobVersion, .getJobVersion) {
-      (revision: inout JobRevision) in
-      revision.hidePasswords()
+    readByRequest(&router, Methods.JobService.getJobVersion, .getJobVersion) { request in
+      let schemas = schemas(ofJob: (try? GetJobVersionRequest(decoding: request))?.job)
+      return { (revision: inout JobRevision) in
+        revision.maskChanges(Passwords(schemas: schemas + [revision.job?.payloadSchema ?? []]))
+      }
     }
     read(&router, Methods.ExecutionService.getExecutionChanges, .executionChanges) {
       (changes: inout ExecutionChanges) in changes = Masker().mask(changes)
@@ -30,11 +35,24 @@ struct JobVersionService {
     _ router: inout Router, _ method: Messages.Method, _ kind: QueryKind,
     hide: @escaping @Sendable (inout Answer) -> Void
   ) {
+    readByRequest(&router, method, kind) { _ in hide }
+  }
+
+  private func schemas(ofJob job: String?) -> [Bytes] {
+    context.node.readMachine { $0.auditMasking(ofJobs: [job ?? ""]).schemas } ?? []
+  }
+
+  /// - Parameter hider: runs on the event loop, and returns the function that masks a request's response.
+  private func readByRequest<Answer: WireMessage>(
+    _ router: inout Router, _ method: Messages.Method, _ kind: QueryKind,
+    hider: @escaping (Bytes) -> @Sendable (inout Answer) -> Void
+  ) {
     let node = context.node
     node.serve(into: &router, method, .read, isForwardable: true) { call in
       do throws(Failure) {
         node.query(Query(kind, call.request), try context.freshness(call), for: call) { answer in
           guard case .success(let bytes) = answer.result else { return call.finish(answer) }
+          let hide = hider(call.request)
           context.checkOffLoop(bytes: bytes.count) {
             call.fail($0, at: answer.position)
           } then: {
@@ -82,9 +100,18 @@ struct JobVersionService {
 }
 
 extension JobRevision {
-  fileprivate mutating func hidePasswords() {
-    let masker = Masker()
-    changes = changes.map { masker.mask($0) }
-    rollbackChanges = rollbackChanges.map { masker.mask($0) }
+  fileprivate mutating func maskChanges(_ passwords: Passwords) {
+    func shown(_ change: FieldChange) -> FieldChange {
+      var change = change
+      if change.field.hasPrefix("schedules."), change.field.hasSuffix(".payload") {
+        change.before = String(
+          decoding: passwords.hiding(in: Bytes(change.before.utf8)), as: UTF8.self)
+        change.after = String(
+          decoding: passwords.hiding(in: Bytes(change.after.utf8)), as: UTF8.self)
+      }
+      return Masker().mask(change)
+    }
+    changes = changes.map(shown)
+    rollbackChanges = rollbackChanges.map(shown)
   }
 }
