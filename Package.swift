@@ -238,7 +238,7 @@ add(
         logging,
       ]
         + nio, exclude: ["DESIGN.md"]),
-    module("Client", ["GRPC", "Certificates", "Messages", "SystemClock", "Units"] + nio),
+    module("Client", ["Files", "GRPC", "Certificates", "Messages", "SystemClock", "Units"] + nio),
     module(
       "Gateway",
       [
@@ -281,7 +281,8 @@ add(
     module(
       "ControlMain",
       [
-        "APISchema", "Control", "Cron", "Files", "Functions", "JSONSchema", "JobImport", "Messages",
+        "APISchema", "Certificates", "Control", "Cron", "Files", "Functions", "JSONSchema",
+        "JobImport", "Messages",
         "Recovery", "Sandbox", "StateMachine", "Units", "Worker", arguments,
       ]),
     program(

@@ -10,19 +10,21 @@ struct Authority: Sendable {
   let key: PrivateKey?
 
   /// The validity period of a CA, and the maximum for any other certificate.
-  private static let maxDays = 3_650
+  static let maxDays = 3_650
+  /// Certificates begin in the past, because the clock of another host may be behind.
+  private static let backdating = TimeSpan.hours(1)
   private static let usualDays = 365
 
   /// Creates a CA with this key.
-  init(key: PrivateKey, at now: Instant) throws(CertificateProblem) {
+  init(key: PrivateKey, days: Int = Authority.maxDays, at now: Instant) throws(CertificateProblem) {
     // The name includes a hash of the key, so that two CAs can be told apart in messages.
-    let number = ContentHash(of: Bytes(key.key.publicKey.subjectPublicKeyInfoBytes)).description
+    let number = key.key.publicKey.hash.description
     do {
       let name = try DistinguishedName {
         OrganizationName("Carillon")
         CommonName("Carillon authority \(number.prefix(8))")
       }
-      certificate = try Authority.signOwn(name, key, at: now)
+      certificate = try Authority.signOwn(name, key, days: days, at: now)
     } catch {
       throw CertificateProblem("cannot create the certificate authority (CA): \(error)")
     }
@@ -53,7 +55,7 @@ struct Authority: Sendable {
   }
 
   private static func signOwn(
-    _ name: DistinguishedName, _ key: PrivateKey, at now: Instant
+    _ name: DistinguishedName, _ key: PrivateKey, days: Int = Authority.maxDays, at now: Instant
   ) throws -> ParsedCertificate {
     let extensions = try Certificate.Extensions {
       Critical(BasicConstraints.isCertificateAuthority(maxPathLength: 0))
@@ -62,7 +64,7 @@ struct Authority: Sendable {
     }
     return try sign(
       name, key.key.publicKey, extensions, issuer: name, with: key.key,
-      from: now, to: now + .hours(24 * Int64(maxDays)))
+      from: now - backdating, to: now + .hours(24 * Int64(days)))
   }
 
   private func signingKey() throws(CertificateProblem) -> PrivateKey {
@@ -90,8 +92,14 @@ struct Authority: Sendable {
     for holder: Holder, key: PrivateKey, days: Int?, in pki: String, at now: Instant
   ) throws(CertificateProblem) -> ParsedCertificate {
     try certificate.checkDates(at: now, of: "the CA certificate", in: pki)
-    let authorityKey = try signingKey()
     let end = now + .hours(24 * Int64(days ?? Authority.usualDays))
+    return try issue(for: holder, key: key.key.publicKey, from: now - Authority.backdating, to: end)
+  }
+
+  func issue(for holder: Holder, key: Certificate.PublicKey, from start: Instant, to end: Instant)
+    throws(CertificateProblem) -> ParsedCertificate
+  {
+    let authorityKey = try signingKey()
     var names: [GeneralName] = []
     for host in holder.hosts {
       switch host {
@@ -107,7 +115,7 @@ struct Authority: Sendable {
     }
     do {
       let subject = try DistinguishedName {
-        OrganizationName(holder.isNode ? "Carillon node" : "Carillon client")
+        OrganizationName(holder.organization)
         CommonName(holder.name)
       }
       let issuer = try ParsedCertificate.fields(of: certificate.der)
@@ -119,13 +127,13 @@ struct Authority: Sendable {
         Critical(BasicConstraints.notCertificateAuthority)
         Critical(KeyUsage(digitalSignature: true))
         usage
-        SubjectKeyIdentifier(hash: key.key.publicKey)
+        SubjectKeyIdentifier(hash: key)
         AuthorityKeyIdentifier(keyIdentifier: issuerKey.keyIdentifier)
         if !names.isEmpty { SubjectAlternativeNames(names) }
       }
       return try Authority.sign(
-        subject, key.key.publicKey, extensions, issuer: issuer.subject, with: authorityKey.key,
-        from: now, to: min(end, certificate.end))
+        subject, key, extensions, issuer: issuer.subject, with: authorityKey.key, from: start,
+        to: min(end, certificate.end))
     } catch {
       throw CertificateProblem("cannot create a certificate for '\(holder.name)': \(error)")
     }
@@ -134,7 +142,7 @@ struct Authority: Sendable {
   private static func sign(
     _ subject: DistinguishedName, _ key: Certificate.PublicKey,
     _ extensions: Certificate.Extensions, issuer: DistinguishedName,
-    with issuerKey: Certificate.PrivateKey, from now: Instant, to end: Instant
+    with issuerKey: Certificate.PrivateKey, from start: Instant, to end: Instant
   ) throws -> ParsedCertificate {
     // RFC 5280 allows 20 bytes, and a leading zero where the first bit is set.
     var number = Bytes()
@@ -142,8 +150,7 @@ struct Authority: Sendable {
     number.append(bigEndian: UInt64.random(in: 0...UInt64.max))
     let certificate = try Certificate(
       version: .v3, serialNumber: Certificate.SerialNumber(bytes: number), publicKey: key,
-      // Backdated, because the clock of another host may be behind.
-      notValidBefore: date(now - TimeSpan.hours(1)), notValidAfter: date(end), issuer: issuer,
+      notValidBefore: date(start), notValidAfter: date(end), issuer: issuer,
       subject: subject, extensions: extensions, issuerPrivateKey: issuerKey)
     return try ParsedCertificate(der: certificate.serializeAsPEM().derBytes)
   }

@@ -6,6 +6,13 @@ struct Holder: Hashable, Sendable {
   var isNode: Bool
   /// The hosts at which a node serves. Empty for a client.
   var hosts: [HostName]
+  var isWorker = false
+
+  static let workerOrganization = "Carillon worker"
+
+  var organization: String {
+    isNode ? "Carillon node" : isWorker ? Holder.workerOrganization : "Carillon client"
+  }
 
   /// Every node can be reached from its own host.
   private static let local: [HostName] = [

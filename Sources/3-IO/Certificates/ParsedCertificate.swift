@@ -21,6 +21,10 @@ public struct ParsedCertificate: Hashable, Sendable {
   public let hosts: [String]
   /// The node that the certificate belongs to, or nil for a client certificate.
   public let node: String?
+  /// The SHA-256 of the public key's bytes, which stays the same when the certificate is renewed.
+  public let keyHash: ContentHash
+  /// Whether the cluster has issued the certificate to a worker, which it then knows by its key alone.
+  public let isOfWorker: Bool
 
   static let supportedKeys = "the supported key types are P-256, P-384 and RSA"
 
@@ -36,6 +40,8 @@ public struct ParsedCertificate: Hashable, Sendable {
       end = Instant(seconds: Int64(certificate.notValidAfter.timeIntervalSince1970))
       hosts = names.hosts
       node = names.node
+      keyHash = certificate.publicKey.hash
+      isOfWorker = subject.hasSuffix(",O=\(Holder.workerOrganization)")
     } catch {
       throw CertificateProblem(
         "the certificate is damaged or of an unsupported type",
@@ -174,4 +180,8 @@ private struct AlternativeNames {
     // A certificate that names several nodes counts as none of them.
     node = nodes.count == 1 ? nodes[0] : nil
   }
+}
+
+extension Certificate.PublicKey {
+  var hash: ContentHash { ContentHash(of: Bytes(subjectPublicKeyInfoBytes)) }
 }

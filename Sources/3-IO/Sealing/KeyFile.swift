@@ -27,6 +27,13 @@ public struct KeyFile: Sendable {
     return keys
   }
 
+  /// Returns the line of a random key.
+  public static func newLine() -> Bytes {
+    Base64.encode((0..<SecretKey.size).map { _ in UInt8.random(in: 0...255) }) + [
+      UInt8(ascii: "\n")
+    ]
+  }
+
   /// Appends a random key, creating the file if it is missing. The file is modified in place,
   /// because a running handler could see a replacement if only the file itself is hidden.
   public func addKey() throws(KeyProblem) -> KeyID {
@@ -34,9 +41,8 @@ public struct KeyFile: Sendable {
     guard old.compactMap(\.key).count < KeyFile.maxKeys else {
       throw problem("already contains the maximum of \(KeyFile.maxKeys) keys: remove an old one")
     }
-    let bytes = (0..<SecretKey.size).map { _ in UInt8.random(in: 0...255) }
-    let newline = [UInt8(ascii: "\n")]
-    let line = (old.last?.isEmpty == false ? newline : []) + Base64.encode(bytes) + newline
+    let key = KeyFile.newLine()
+    let line = (old.last?.isEmpty == false ? [UInt8(ascii: "\n")] : []) + key
     let directory = Files.parent(of: path)
     do throws(CertificateProblem) {
       try FileSystem.makeDirectory(directory)
@@ -55,7 +61,7 @@ public struct KeyFile: Sendable {
     } catch {
       throw KeyProblem(error.sentence)
     }
-    return SecretKey(bytes).id
+    return SecretKey(Base64.decode(key.dropLast()) ?? []).id
   }
 
   /// The path to hide from handlers. This is the file's directory if it contains nothing else,

@@ -210,6 +210,7 @@ extension ClusterService {
     for member in own.members + own.announced { status.members.append(describe(member, own)) }
     status.freezes = node.freezes
     status.held = node.heldSince != nil
+    status.insecure = context.node.isOpenToAll
     status.codedWarnings = nodeWarnings(own, at: now) + workerWarnings(visibility)
     status.codedWarnings += node.readMachine { $0.syncFailures(visibility) } ?? []
     if let visibility, visibility.isLimited {

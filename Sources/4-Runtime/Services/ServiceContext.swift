@@ -11,6 +11,7 @@ struct ServiceContext {
   let node: Node
   let schemas = SchemaCache()
   let hookRejections = HookRejections()
+  let machines = MachineBinding()
   let bundles: BundleInspector
   let logs: LogReader
 

@@ -13,7 +13,7 @@ public enum Services {
     let context = ServiceContext(node: node)
     let diagnosis = Diagnosis(
       node: node, probe: HostProbe(node: node), buckets: BucketTransfers(node, patience: 3),
-      hookRejections: context.hookRejections)
+      hookRejections: context.hookRejections, machines: context.machines)
     JobService(context: context).register(into: &router)
     ScheduleService(context: context).register(into: &router)
     ExecutionService(context: context).register(into: &router)
@@ -33,6 +33,7 @@ public enum Services {
     AccessService(context: context).register(into: &router)
     HealthService(context: context).register(into: &router)
     ReflectionService(context: context).register(into: &router)
+    ViewerPasswords.register(on: node)
   }
 
   /// The services that reflection and health report, sorted by name.

@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Certificates
 internal import Control
 internal import Units
 
@@ -74,6 +75,9 @@ public enum Control {
     } catch let problem as Problem {
       Terminal.printError(problem.text)
       return problem.status.rawValue
+    } catch let problem as CertificateProblem {
+      Terminal.printError(Problem(problem.sentence, hint: problem.hint, status: .usage).text)
+      return ExitStatus.usage.rawValue
     } catch {
       let (text, code) = (Clusterctl.message(for: error), Clusterctl.exitCode(for: error))
       if code.isSuccess {

@@ -67,7 +67,9 @@ struct CheckCommand: AsyncParsableCommand {
         if let warning = one.warning(of: name, at: HostFiles.wallClock()) { Daemon.warn(warning) }
       }
     }
-    if let path = settings.options.keyFile, let problem = KeyRing(reading: path).problem {
+    // A start makes or receives the file in the machine's own directory.
+    let isOwn = settings.options.keyFile == settings.options.machineDirectory?.path(of: .secretKeys)
+    if let path = settings.options.keyFile, !isOwn, let problem = KeyRing(reading: path).problem {
       Daemon.warn("\(name) cannot decrypt secrets: \(problem)")
     }
     if settingsOnly { return "the settings of \(name) are valid" }

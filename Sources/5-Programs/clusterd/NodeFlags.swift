@@ -27,7 +27,7 @@ struct NodeFlags: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "The file with the keys that encrypt secrets. It must be the same on every node.",
+      "Your own file with the keys that encrypt secrets. It must be the same on every node.",
       valueName: "file"))
   var keyFile: String?
 
@@ -61,8 +61,23 @@ struct NodeFlags: ParsableArguments {
       valueName: "duration"))
   var electionTimeout: String?
 
-  @Flag(help: "Create a new cluster if the data directory is empty.")
+  @Flag(help: "Create a new cluster if the data directory is empty, and log in as its admin.")
   var found = false
+
+  @Flag(
+    help: """
+      Found or join a cluster without certificates or access control. Anybody who can connect to it can \
+      run commands.
+      """)
+  var insecure = false
+
+  @Flag(
+    help:
+      "Join with the ticket and the CA certificate on standard input, as join-command prints them.")
+  var ticketStdin = false
+
+  @Flag(help: "Exit once the ticket of --ticket-stdin has been redeemed.")
+  var enrolOnly = false
 
   @Flag(
     help: """

@@ -1,4 +1,5 @@
 import CLinux
+import Client
 import GRPC
 import Logging
 import NIOCore
@@ -123,6 +124,10 @@ struct NodeService: Service {
     options.hidden += settings.keyFiles.map { Daemon.absolute($0) }
     if let file = settings.metrics?.tokenFile { options.hidden.append(file) }
     options.hidesKeys = settings.hasKeys
+    if settings.options.machineDirectory != nil {
+      options.hidden += Logins.hiddenDirectory
+      options.requiresHiding = !settings.toleratesExposure
+    }
     var client = ClientOptions()
     if let credentials = node.credentials {
       // The worker accepts any node's certificate, because it follows the leader.

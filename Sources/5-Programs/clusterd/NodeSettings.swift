@@ -1,3 +1,4 @@
+import Certificates
 import Configuration
 import GRPC
 import Node
@@ -17,13 +18,17 @@ struct NodeSettings {
   var console: ConsoleSettings?
   var metrics: MetricsSettings?
   var traces: TraceSettings?
+  /// Whether a founder saves its admin token as the user's login.
+  var savesLogin = true
+  /// Whether the node's own jobs may run even if they could read its keys.
+  var toleratesExposure = false
 
   /// The keys of the configuration file. A key's environment variable is CARILLON_ followed by the
   /// key's words in upper case, joined by `_`.
   static let keys =
     [
       "name", "listen", "advertise", "data", "join", "workers", "worker.queues",
-      "allowPlaintext", "keyFile", "electionTimeout", "clockGuard",
+      "insecure", "saveLogin", "allowPlaintext", "keyFile", "electionTimeout", "clockGuard",
       "tls.directory", "tls.certificate", "tls.key", "tls.authority", "tls.minimum",
       "zones", "pacing", "drain.seconds", "limits.waitingCalls", "limits.openCalls",
       "disk.segment", "disk.tail", "disk.tailEntries", "disk.flush", "disk.flushMilliseconds",
@@ -47,10 +52,16 @@ struct NodeSettings {
     let reader = SettingReader(
       config: ConfigReader(providers: providers), flags: Set(given.keys), path: flags.config,
       file: file)
-    var settings = try NodeSettings(reader, founds: flags.found)
+    var settings = try NodeSettings(reader, founds: flags.found, hasTicket: flags.ticketStdin)
     settings.options.rejoins = flags.rejoin
     if settings.options.keyFile == nil, let config = flags.config {
       settings.options.keyFile = KeyFile.path(besideConfiguration: Daemon.absolute(config))
+    }
+    if settings.options.keyFile == nil {
+      settings.options.keyFile = settings.options.machineDirectory?.path(of: .secretKeys)
+    }
+    guard flags.ticketStdin || !flags.enrolOnly else {
+      throw UsageFailure(.usage, "--enrol-only has no effect without --ticket-stdin")
     }
     return settings
   }
@@ -92,15 +103,23 @@ struct NodeSettings {
     if let workers = flags.workers {
       values["workers"] = ConfigValue(.int(workers), isSecret: false)
     }
+    if flags.insecure { values["insecure"] = ConfigValue(.bool(true), isSecret: false) }
     if flags.allowPlaintext {
       values["allowPlaintext"] = ConfigValue(.bool(true), isSecret: false)
     }
     return values
   }
 
-  private init(_ reader: SettingReader, founds: Bool) throws(UsageFailure) {
-    let listen = try reader.address("listen") ?? Address(host: "127.0.0.1", port: 7600)
-    let name = try reader.string("name") ?? "n1"
+  private init(_ reader: SettingReader, founds: Bool, hasTicket: Bool) throws(UsageFailure) {
+    let place = try reader.string("data") ?? ""
+    let record =
+      hasTicket || place.isEmpty ? nil : try MachineRecord.read(MachineDirectory(data: place))
+    let join = try reader.addresses("join")
+    let listen =
+      try reader.address("listen") ?? record?.listen
+      ?? (hasTicket ? join.lazy.compactMap(NodeSettings.ownAddress).first : nil)
+      ?? Address(host: "127.0.0.1", port: 7600)
+    let name = try reader.string("name") ?? record?.name ?? "n1"
     guard (1...128).contains(name.utf8.count) else {
       throw reader.invalid("name", "the name must be 1 to 128 bytes long")
     }
@@ -114,7 +133,11 @@ struct NodeSettings {
     }
     options = NodeOptions(name: name, listen: listen, dataDirectory: data)
     options.advertise = try reader.address("advertise")
-    options.join = try reader.addresses("join")
+    // A member knows the other members, and the addresses at which it once joined may be outdated.
+    let check = StartCheck(options)
+    options.join = join.isEmpty && !founds && !check.isMember ? record?.endpoints ?? [] : join
+    options.isInsecure = try reader.bool("insecure") ?? false
+    savesLogin = try reader.bool("saveLogin") ?? true
     options.founds = founds
     if let path = try reader.string("keyFile"), !path.isEmpty {
       // Reject a key given in place of a path, because the path appears in warnings that viewers
@@ -152,6 +175,9 @@ struct NodeSettings {
     log = try LogSettings(reader)
     let allowsPlaintext = try reader.bool("allowPlaintext") ?? false
     options.tls = try NodeSettings.readTLS(reader, data: data, allowsPlaintext: allowsPlaintext)
+    if NodeSettings.usesMachineDirectory(options, hasTicket: hasTicket) {
+      try useMachineDirectory(reader)
+    }
     try NodeSettings.checkPlaintextIsAllowed(
       listen, isAllowed: allowsPlaintext, hasTLS: options.tls != nil)
     guard options.advertise != nil || !["0.0.0.0", "::"].contains(listen.host) else {

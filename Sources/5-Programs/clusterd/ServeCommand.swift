@@ -11,7 +11,8 @@ struct ServeCommand: AsyncParsableCommand {
     commandName: "serve", abstract: "Run a node.",
     discussion: """
       A node stores a replica of the cluster's state and serves the API. Start the first node \
-      with --found, and the others with --join. On SIGTERM or SIGINT, the node transfers \
+      with --found, which creates the cluster's certificate authority and keys, and logs you in. Start \
+      the others with --join and your login, or with 'clusterctl member join-command'. On SIGTERM or SIGINT, the node transfers \
       leadership, waits for calls in progress, and exits.
 
       Exit status:
@@ -29,14 +30,13 @@ struct ServeCommand: AsyncParsableCommand {
       Examples:
         clusterd --name n1 --listen 127.0.0.1:7601 --data n1 --found
         clusterd --name n2 --listen 127.0.0.1:7602 --data n2 --join 127.0.0.1:7601
-        clusterd --name n1 --listen 10.0.0.1:7600 --data n1 --found \\
-          --tls-directory pki/n1
+        clusterd --name n1 --listen 10.0.0.1:7600 --data n1 --found
       """)
 
   @OptionGroup var flags: NodeFlags
 
   func run() async throws {
-    await NodeProcess.run { try await NodeSettings.load(flags) }
+    await NodeProcess.run(flags) { try await NodeSettings.load(flags) }
   }
 }
 
@@ -58,12 +58,14 @@ struct DevCommand: AsyncParsableCommand {
   @OptionGroup var flags: NodeFlags
 
   func run() async throws {
-    await NodeProcess.run {
+    await NodeProcess.run(flags) {
       var flags = flags
       flags.found = true
       flags.workers = flags.workers ?? 4
       if flags.data == nil { flags.data = try DevCommand.temporaryDirectory() }
-      return try await NodeSettings.load(flags)
+      var settings = try await NodeSettings.load(flags)
+      settings.toleratesExposure = true
+      return settings
     }
   }
 
@@ -78,11 +80,13 @@ struct DevCommand: AsyncParsableCommand {
 
 /// Runs a node as the process's service.
 enum NodeProcess {
-  static func run(_ load: () async throws -> NodeSettings) async {
-    let settings: NodeSettings
+  static func run(_ flags: NodeFlags, _ load: () async throws -> NodeSettings) async {
+    var settings: NodeSettings
     do {
       settings = try await load()
+      try await settings.obtainCredentials(hasTicket: flags.ticketStdin)
     } catch { Daemon.fail(error) }
+    if flags.enrolOnly { return print("\(settings.options.name) is enrolled") }
     // Handlers run as the same user, so a handler could enable core dumps for this process, kill it
     // with a signal, and read the key from the dump.
     if settings.hasKeys, settings.options.workerSlots > 0 { carillon_forbid_dumps() }

@@ -6,6 +6,7 @@ struct UsageFailure: Error, CustomStringConvertible {
   enum Code: Int32 {
     case usage = 64
     case noInput = 66
+    case unavailable = 69
     case configuration = 78
   }
 

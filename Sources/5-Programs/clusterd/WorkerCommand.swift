@@ -22,6 +22,9 @@ struct WorkerCommand: AsyncParsableCommand {
       A worker connects to a cluster and runs its jobs on this host. On SIGTERM, it stops \
       accepting work and gives running attempts --drain seconds to finish.
 
+      At its first start, it enrols with a ticket from 'clusterctl worker join-command', or with your \
+      login if you are an admin. It keeps its certificate in its data directory, and renews it.
+
       Each flag that starts with --worker- can also be set by an environment variable, such as \
       CARILLON_WORKER_PATH.
 
@@ -109,6 +112,9 @@ struct WorkerCommand: AsyncParsableCommand {
   @Flag(help: "Read the token, followed by the CA certificate, from standard input.")
   var credentialsStdin = false
 
+  @Flag(help: "Enrol with the ticket and the CA certificate on standard input.")
+  var ticketStdin = false
+
   @Flag(
     help:
       "Check the flags, run a trial attempt, verify that a node accepts the credentials, and exit.")
@@ -134,6 +140,9 @@ struct WorkerCommand: AsyncParsableCommand {
     guard (0...86_400).contains(drain) else {
       throw ValidationError("--drain \(drain) is out of range: use 0 to 86,400 seconds")
     }
+    if ticketStdin, credentialsStdin || tokenFile != nil || tlsCertificate != nil {
+      throw ValidationError("--ticket-stdin cannot be used with other credentials")
+    }
     do { _ = try LogSettings(log) } catch { throw ValidationError(error.description) }
     let texts = endpoints.split(separator: ",").map(String.init) + [probes].compactMap(\.self)
     for text in texts where Address(text) == nil {
@@ -154,18 +163,27 @@ struct WorkerCommand: AsyncParsableCommand {
   }
 
   func run() async throws {
-    if check {
-      do { return try await checkCluster() } catch { Daemon.fail(error) }
-    }
+    let enrolment: Enrolment?
+    do {
+      enrolment = try await enrol()
+      if check { return try await checkCluster(enrolment) }
+    } catch { Daemon.fail(error) }
     await Daemon.run(try LogSettings(log), label: "worker") { logger in
-      var options = WorkerOptions(name: name ?? Daemon.hostName, directory: absolute(data))
+      var options = WorkerOptions(name: try ownName(enrolment), directory: absolute(data))
       options.version = Version.text
       options.capacity = slots
       options.queues = queue
       options.handlers = handlers.map { absolute($0) }
       try WorkerSettings(worker, labels: label).attach(to: &options)
       let credentialsFile = credentialsStdin ? HostFiles.resolved("/dev/stdin") : nil
-      let (client, files) = try connection(savingIn: options.directory)
+      let (client, files) = try connection(enrolment, savingIn: options.directory)
+      if enrolment != nil { options.hidden += [MachineDirectory(data: options.directory).path] }
+      if client.token != nil || files?.key != nil,
+        WorkerCommand.variable("CARILLON_INSECURE") != "true"
+      {
+        options.hidden += Logins.hiddenDirectory
+        options.requiresHiding = files?.key != nil || tokenFile != nil
+      }
       let keys = [tokenFile, files?.key, WorkerCommand.variable("CARILLON_KEY_FILE")].compactMap(
         \.self)
       // A token may also come from a descriptor path. Do not hide that, because it means a
@@ -185,12 +203,75 @@ struct WorkerCommand: AsyncParsableCommand {
       return WorkerService(
         traces: try TraceSettings(traces),
         options: options, addresses: addresses, client: client, certificates: watch,
+        enrolment: enrolment,
         drain: .seconds(Int64(drain)), probes: probes.flatMap(Address.init), logger: logger)
     }
   }
 
+  /// Returns nil if the worker has other credentials than an enrolled key, or none.
+  private func enrol() async throws -> Enrolment? {
+    let enrolment = Enrolment(data: absolute(data), addresses: addresses)
+    let directory = MachineDirectory(data: enrolment.data)
+    if ticketStdin {
+      try await enrolment.redeemPastedTicket(as: MachineRecord(name: name ?? ""))
+    } else {
+      let own = tlsCertificate ?? WorkerCommand.variable("CARILLON_TLS_CERTIFICATE")
+      guard !credentialsStdin, own == nil, try AccessToken.reading(file: nil) == nil,
+        tokenFile == nil
+      else { return nil }
+      try await enrolWithLogin(enrolment, try MachineRecord.read(directory))
+      guard directory.has(.record) else { return nil }
+    }
+    do { try await enrolment.renewIfDue() } catch {
+      // The certificate may still be valid, and the worker tries again later.
+      let isValid =
+        (try? CertificateSet(reading: directory.files, at: HostFiles.wallClock(), node: nil))
+      if isValid == nil { throw error }
+    }
+    return enrolment
+  }
+
+  /// A worker that has enrolled with a login does so again if its name or its labels have changed.
+  private func enrolWithLogin(_ enrolment: Enrolment, _ known: MachineRecord?) async throws {
+    var options = WorkerOptions(name: name ?? Daemon.hostName, directory: enrolment.data)
+    try WorkerSettings(worker, labels: label).attach(to: &options)
+    var machine = Machine(kind: .worker, name: options.name, labels: options.labels, ticket: true)
+    if !options.labels.contains(where: { $0.key == "host" }) { machine.host = Daemon.hostName }
+    let request = machine.json
+    guard known.map({ !$0.request.isEmpty && $0.request != request }) ?? true, !check,
+      Logins.ofUser != nil, WorkerCommand.variable("CARILLON_INSECURE") != "true"
+    else { return }
+    if addresses.allSatisfy(\.isLoopback) {
+      let loop = MultiThreadedEventLoopGroup.singleton.any()
+      _ = await addresses.waitUntilListening(for: .seconds(10), on: loop)
+    }
+    // Several workers can have one name, and must not replace each other's credentials.
+    let hash = ContentHash(of: Bytes("\(Daemon.hostName) \(enrolment.data)".utf8)).description
+      .suffix(8)
+    let plain = options.name.lowercased().filter { $0.isASCII && ($0.isLetter || $0.isNumber) }
+    var token = Token(principal: "worker-\(plain.prefix(80))-\(hash)")
+    token.machine = machine
+    _ = try await enrolment.enrolWithLogin(
+      token, Binding(principal: token.principal, role: .worker),
+      as: MachineRecord(name: options.name, request: request))
+  }
+
+  private func ownName(_ enrolment: Enrolment?) throws -> String {
+    let record = try enrolment.flatMap { try MachineRecord.read(MachineDirectory(data: $0.data)) }
+    return name ?? record?.name ?? Daemon.hostName
+  }
+
   /// - Parameter directory: The directory in which to save a certificate read from standard input.
-  private func connection(savingIn directory: String) throws -> (ClientOptions, CertificateFiles?) {
+  private func connection(_ enrolment: Enrolment?, savingIn directory: String) throws -> (
+    ClientOptions, CertificateFiles?
+  ) {
+    if let enrolment {
+      let files = MachineDirectory(data: enrolment.data).files
+      let set = try CertificateSet(reading: files, at: HostFiles.wallClock(), node: nil)
+      var client = ClientOptions()
+      client.security = .tls(try TLSCredentials(set), expects: .node(nil), orPlaintext: false)
+      return (client, files)
+    }
     let pasted = credentialsStdin ? try PastedCredentials(savingIn: directory) : nil
     let authority = pasted?.authority ?? tlsAuthority
     var client = try ClientOptions.reading(
@@ -199,9 +280,9 @@ struct WorkerCommand: AsyncParsableCommand {
     return (client, certificateFiles(authority))
   }
 
-  private func checkCluster() async throws {
+  private func checkCluster(_ enrolment: Enrolment?) async throws {
     try WorkerSettings(worker, labels: label).runTrialAttempt()
-    let options = try PrivateDirectory.with { try connection(savingIn: $0).0 }
+    let options = try PrivateDirectory.with { try connection(enrolment, savingIn: $0).0 }
     let client = try await Client.connect(
       to: addresses, options: options, on: MultiThreadedEventLoopGroup.singleton.any())
     var call = CallOptions()
@@ -254,6 +335,8 @@ struct WorkerService: Service {
   let client: ClientOptions
   /// The watcher of the certificate files, or nil without TLS.
   let certificates: CertificateWatch?
+  /// Nil unless the worker has an enrolled key.
+  let enrolment: Enrolment?
   let drain: TimeSpan
   let probes: Address?
   let logger: Logger
@@ -276,11 +359,13 @@ struct WorkerService: Service {
     }
     logger.notice("worker", metadata: ["name": "\(options.name)", "slots": "\(options.capacity)"])
     let watching = certificates.map { certificates in Task { await certificates.run() } }
+    let renewing = enrolment.map { enrolment in Task { await renew(enrolment) } }
     Daemon.manager?.show("worker \(options.name), \(options.capacity) slots")
     Daemon.manager?.ready()
     let watchdog = Daemon.manager?.watch(worker.eventLoop)
     try? await gracefulShutdown()
     watching?.cancel()
+    renewing?.cancel()
     Daemon.manager?.stopping(within: drain + RunningWorker.reportingTime + .seconds(10))
     // Cancel the watchdog first, because the drain shuts down the event loop.
     watchdog?.cancel()
@@ -288,5 +373,19 @@ struct WorkerService: Service {
     await worker.drain(within: drain) { await server?.stop() }
     await tracing.stop()
     logger.notice("stopped")
+  }
+
+  /// `certificates` then loads the new file.
+  private func renew(_ enrolment: Enrolment) async {
+    var pause = Duration.seconds(5)
+    while (try? await Task.sleep(for: pause)) != nil {
+      do {
+        try await enrolment.renewIfDue()
+        pause = .seconds(5)
+      } catch {
+        logger.warning("cannot renew the certificate yet", metadata: ["why": "\(error)"])
+        pause = min(pause * 2, .seconds(300))
+      }
+    }
   }
 }

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Client
 import GRPC
 import Glibc
 import TestKit
@@ -8,7 +9,7 @@ import Units
 @testable import Control
 
 @Suite struct LoginsTests {
-  @Test func tokenGoesOnlyToItsOwnClusterAndOnlyItsOwnerReadsIt() throws {
+  @Test func tokenGoesOnlyToItsOwnClusterAndOnlyItsOwnerReadsIt() async throws {
     let directory = try TemporaryDirectory()
     let logins = Logins(directory: directory.path + "/.config/carillon")
     func addresses(_ ports: [Int]) -> [Address] {
@@ -17,11 +18,12 @@ import Units
     let tokens = (0..<3).map { _ in NewToken().token }
     for (token, ports) in zip(tokens, [[1, 9], [3], [1, 2]]) {
       _ = unsafe chmod(logins.path, 0o644)
-      try logins.add(token, for: addresses(ports), ClientOptions())
+      try logins.add(token, for: addresses(ports), authorities: nil)
     }
     for (ports, token) in [([2], tokens[2]), ([3], tokens[1]), ([1, 3], nil), ([9], nil)] {
       let context = Context(addresses: addresses(ports), origin: "")
-      #expect(try context.clientOptions(GlobalOptions.parse([]), logins: logins).token == token)
+      #expect(
+        try await context.clientOptions(GlobalOptions.parse([]), logins: logins).token == token)
     }
     var file = stat()
     let result = unsafe stat(logins.path, &file)

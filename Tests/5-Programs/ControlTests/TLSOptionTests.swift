@@ -56,7 +56,7 @@ import Testing
     let context = try TLSOptionTests.context(
       #"{"endpoints": ["127.0.0.1:7601"], "authority": "pki/authority.pem"}"#, in: folder)
     #expect(context.authority == pki + "/authority.pem")
-    let options = try context.clientOptions(try GlobalOptions.parse([]))
+    let options = try await context.clientOptions(try GlobalOptions.parse([]))
     guard case .tls(let credentials, expects: .host, orPlaintext: false) = options.security else {
       Issue.record("\(options.security)")
       return
@@ -75,12 +75,14 @@ import Testing
     }
   }
 
-  @Test func errorNamesTheContextFileWhoseAuthorityIsGone() throws {
+  @Test func errorNamesTheContextFileWhoseAuthorityIsGone() async throws {
     let folder = try TemporaryDirectory()
     let context = try TLSOptionTests.context(
       #"{"endpoints": ["127.0.0.1:7601"], "authority": "gone.pem"}"#, in: folder)
     let flags = try GlobalOptions.parse([])
-    let problem = try #require(throws: Problem.self) { try context.clientOptions(flags) }
+    let problem = try await #require(throws: Problem.self) {
+      try await context.clientOptions(flags)
+    }
     #expect(problem.message.hasPrefix(folder.path + "/gone.pem cannot be read"))
     #expect(problem.hint?.contains(folder.path + "/context.json") == true)
     #expect(problem.status == .usage)

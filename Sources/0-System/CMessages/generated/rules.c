@@ -2109,6 +2109,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0, 0},
   {11, 0, 0, 0, 0, 0},
+  {65535, 0, 1, 0, 0, 0},
   {65534, 0, 0, 0, 0, 0},
   {65535, 264, 4, 1, 0, 0},
   {65535, 0, 1, 0, 0, 0},
@@ -5667,6 +5668,7 @@ const char *const carillon_field_names[] = {
   NULL,
   NULL,
   "last_backup_time",
+  "insecure",
   NULL,
   "members",
   "configuration_index",
@@ -7386,226 +7388,226 @@ const carillon_message_rule carillon_message_rules[] = {
   {2050, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
   {2055, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
   {2059, 7, 65535, 0, 0}, /* carillon.v1.Alert */
-  {2066, 41, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
-  {2107, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
-  {2107, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
-  {2111, 3, 65535, 0, 0}, /* carillon.v1.GetEndpointsRequest */
-  {2114, 8, 65535, 0, 0}, /* carillon.v1.Endpoints */
-  {2122, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
-  {2131, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {2135, 4, 65535, 0, 0}, /* carillon.v1.MoveMemberRequest */
-  {2139, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {2144, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {2152, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {2156, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {2158, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {2162, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {2164, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {2168, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {2174, 2, 11, 0, 0}, /* carillon.v1.ConfirmTimeRequest */
-  {2176, 3, 11, 0, 0}, /* carillon.v1.ConfirmTimeResponse */
-  {2179, 5, 11, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {2184, 8, 11, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {2192, 6, 11, 0, 0}, /* carillon.v1.ReleaseResponse.PossibleRuns */
-  {2198, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {2202, 3, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {2205, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {2209, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {2209, 6, 1, 0, 0}, /* carillon.v1.ZoneData */
-  {2215, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {2237, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {2240, 3, 11, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {2243, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {2248, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {2250, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {2252, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {2258, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {2267, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {2275, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {2281, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {2285, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {2290, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {2293, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {2297, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {2300, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {2307, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {2312, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {2320, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {2329, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {2367, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {2370, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {2372, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {2377, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {2380, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {2385, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {2389, 47, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {2436, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {2439, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {2441, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {2446, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {2449, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {2454, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {2458, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {2462, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {2464, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {2469, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {2475, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {2479, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {2482, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {2485, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {2491, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {2493, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {2495, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {2497, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {2502, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {2507, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {2511, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {2515, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {2518, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {2524, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {2526, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
-  {2529, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
-  {2531, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
-  {2535, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
-  {2538, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {2543, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {2549, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {2552, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {2556, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {2560, 35, 65535, 0, 0}, /* carillon.v1.Host */
-  {2595, 6, 65535, 0, 0}, /* carillon.v1.Host.Work */
-  {2601, 3, 12, 0, 0}, /* carillon.v1.HostOwners */
-  {2604, 4, 12, 0, 0}, /* carillon.v1.AssignHostRequest */
-  {2608, 2, 65535, 0, 0}, /* carillon.v1.AssignHostResponse */
-  {2610, 6, 12, 0, 0}, /* carillon.v1.HostConnection */
-  {2616, 5, 65535, 0, 0}, /* carillon.v1.ConnectionTest */
-  {2621, 7, 12, 0, 0}, /* carillon.v1.AddHostRequest */
-  {2628, 3, 65535, 0, 0}, /* carillon.v1.AddHostResponse */
-  {2631, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
-  {2635, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
-  {2640, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
-  {2642, 6, 11, 0, 0}, /* carillon.v1.DrainHostRequest */
-  {2648, 2, 11, 0, 0}, /* carillon.v1.ResumeHostRequest */
-  {2650, 3, 65535, 0, 0}, /* carillon.v1.PreviewDrainRequest */
-  {2653, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
-  {2659, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
-  {2661, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {2663, 111, 65535, 0, 0}, /* carillon.v1.Job */
-  {2774, 32, 13, 0, 0}, /* carillon.v1.FlowStep */
-  {2806, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
-  {2822, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
-  {2826, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
-  {2829, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
-  {2832, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
-  {2837, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {2840, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {2843, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {2846, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2848, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2855, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2860, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2869, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2874, 31, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2905, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2910, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2913, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2916, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2924, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2929, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
-  {2934, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2939, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2942, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2947, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2959, 17, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2976, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2978, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2984, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2989, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2992, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2996, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {3010, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {3015, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {3018, 10, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {3028, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {3032, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {3034, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {3037, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {3043, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {3049, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {3051, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {3053, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {3056, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {3061, 23, 11, 0, 0}, /* carillon.v1.Module */
-  {3084, 8, 1, 0, 0}, /* carillon.v1.Module.Handler */
-  {3092, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {3099, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {3103, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
-  {3116, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {3121, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {3129, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {3131, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {3136, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {3145, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {3147, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {3152, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {3156, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {3159, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {3164, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {3169, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {3173, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {3176, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {3179, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {3186, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {3193, 41, 13, 0, 0}, /* carillon.v1.NoticeSettings */
-  {3234, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {3265, 32, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {3297, 14, 12, 0, 0}, /* carillon.v1.NoticeIncident */
-  {3311, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {3311, 5, 13, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {3316, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {3319, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {3321, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {3324, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {3327, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {3332, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {3336, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {3342, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {3345, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {3348, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {3350, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {3352, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {3354, 14, 65535, 0, 0}, /* carillon.v1.Incident */
-  {3368, 20, 11, 0, 0}, /* carillon.v1.Silence */
-  {3388, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
-  {3393, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
-  {3396, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
-  {3400, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
-  {3403, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
-  {3408, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
-  {3411, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
-  {3413, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {3434, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {3437, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {3439, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {3444, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {3447, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {3452, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {3456, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {3458, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {3460, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {3464, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {3468, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {3473, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {3476, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {3480, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {3485, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {3487, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {3491, 47, 65535, 0, 0}, /* carillon.v1.Settings */
-  {3538, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
-  {3544, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {3544, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {3549, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {3552, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {2066, 42, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
+  {2108, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
+  {2108, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
+  {2112, 3, 65535, 0, 0}, /* carillon.v1.GetEndpointsRequest */
+  {2115, 8, 65535, 0, 0}, /* carillon.v1.Endpoints */
+  {2123, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
+  {2132, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
+  {2136, 4, 65535, 0, 0}, /* carillon.v1.MoveMemberRequest */
+  {2140, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {2145, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {2153, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {2157, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {2159, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {2163, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {2165, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {2169, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {2175, 2, 11, 0, 0}, /* carillon.v1.ConfirmTimeRequest */
+  {2177, 3, 11, 0, 0}, /* carillon.v1.ConfirmTimeResponse */
+  {2180, 5, 11, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {2185, 8, 11, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {2193, 6, 11, 0, 0}, /* carillon.v1.ReleaseResponse.PossibleRuns */
+  {2199, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {2203, 3, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {2206, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {2210, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {2210, 6, 1, 0, 0}, /* carillon.v1.ZoneData */
+  {2216, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {2238, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {2241, 3, 11, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {2244, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {2249, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {2251, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {2253, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {2259, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {2268, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {2276, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {2282, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {2286, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {2291, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {2294, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {2298, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {2301, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {2308, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {2313, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {2321, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {2330, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {2368, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {2371, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {2373, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {2378, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {2381, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {2386, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {2390, 47, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {2437, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {2440, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {2442, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {2447, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {2450, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {2455, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {2459, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {2463, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {2465, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {2470, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {2476, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {2480, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {2483, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {2486, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {2492, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {2494, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {2496, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {2498, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {2503, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {2508, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {2512, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {2516, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {2519, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {2525, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {2527, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
+  {2530, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
+  {2532, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
+  {2536, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
+  {2539, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {2544, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {2550, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {2553, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {2557, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {2561, 35, 65535, 0, 0}, /* carillon.v1.Host */
+  {2596, 6, 65535, 0, 0}, /* carillon.v1.Host.Work */
+  {2602, 3, 12, 0, 0}, /* carillon.v1.HostOwners */
+  {2605, 4, 12, 0, 0}, /* carillon.v1.AssignHostRequest */
+  {2609, 2, 65535, 0, 0}, /* carillon.v1.AssignHostResponse */
+  {2611, 6, 12, 0, 0}, /* carillon.v1.HostConnection */
+  {2617, 5, 65535, 0, 0}, /* carillon.v1.ConnectionTest */
+  {2622, 7, 12, 0, 0}, /* carillon.v1.AddHostRequest */
+  {2629, 3, 65535, 0, 0}, /* carillon.v1.AddHostResponse */
+  {2632, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
+  {2636, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
+  {2641, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
+  {2643, 6, 11, 0, 0}, /* carillon.v1.DrainHostRequest */
+  {2649, 2, 11, 0, 0}, /* carillon.v1.ResumeHostRequest */
+  {2651, 3, 65535, 0, 0}, /* carillon.v1.PreviewDrainRequest */
+  {2654, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
+  {2660, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
+  {2662, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
+  {2664, 111, 65535, 0, 0}, /* carillon.v1.Job */
+  {2775, 32, 13, 0, 0}, /* carillon.v1.FlowStep */
+  {2807, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
+  {2823, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
+  {2827, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
+  {2830, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
+  {2833, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
+  {2838, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {2841, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {2844, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {2847, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {2849, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2856, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2861, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2870, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2875, 31, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2906, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2911, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2914, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2917, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2925, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2930, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
+  {2935, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2940, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2943, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2948, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2960, 17, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2977, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2979, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2985, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2990, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2993, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2997, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {3011, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {3016, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {3019, 10, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {3029, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {3033, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {3035, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {3038, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {3044, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {3050, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {3052, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {3054, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {3057, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {3062, 23, 11, 0, 0}, /* carillon.v1.Module */
+  {3085, 8, 1, 0, 0}, /* carillon.v1.Module.Handler */
+  {3093, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {3100, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {3104, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
+  {3117, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {3122, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {3130, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {3132, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {3137, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {3146, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {3148, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {3153, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {3157, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {3160, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {3165, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {3170, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {3174, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {3177, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {3180, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {3187, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
+  {3194, 41, 13, 0, 0}, /* carillon.v1.NoticeSettings */
+  {3235, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {3266, 32, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {3298, 14, 12, 0, 0}, /* carillon.v1.NoticeIncident */
+  {3312, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {3312, 5, 13, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {3317, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {3320, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {3322, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {3325, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {3328, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {3333, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {3337, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {3343, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {3346, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {3349, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {3351, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {3353, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {3355, 14, 65535, 0, 0}, /* carillon.v1.Incident */
+  {3369, 20, 11, 0, 0}, /* carillon.v1.Silence */
+  {3389, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
+  {3394, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
+  {3397, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
+  {3401, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
+  {3404, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
+  {3409, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
+  {3412, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
+  {3414, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {3435, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {3438, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {3440, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {3445, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {3448, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {3453, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {3457, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {3459, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {3461, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {3465, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {3469, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {3474, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {3477, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {3481, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {3486, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {3488, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {3492, 47, 65535, 0, 0}, /* carillon.v1.Settings */
+  {3539, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
+  {3545, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {3545, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {3550, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {3553, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -7756,7 +7758,6 @@ const uint16_t carillon_value_rules[] = {
   65534,
   65534,
   65534,
-  13,
   13,
   0,
   1,
@@ -8282,7 +8283,6 @@ const char *const carillon_value_names[] = {
   NULL,
   NULL,
   "STEPS_START_AT_ONCE",
-  "ACCESS_CONTROL_OFF",
   "BACKOFF_UNSPECIFIED",
   "FIXED",
   "EXPONENTIAL",
@@ -8660,74 +8660,74 @@ const char *const carillon_value_names[] = {
 
 const carillon_enum_rule carillon_enum_rules[] = {
   {0, 17}, /* carillon.v1.Access.Role */
-  {17, 132}, /* carillon.v1.Warning.Code */
-  {149, 3}, /* carillon.v1.RetryPolicy.Backoff */
-  {152, 3}, /* carillon.v1.RetryPolicy.OnLost */
-  {155, 7}, /* carillon.v1.Deduplication.Conflict */
-  {162, 4}, /* carillon.v1.Target.Mode */
-  {166, 3}, /* carillon.v1.Isolation.Mode */
-  {169, 11}, /* carillon.v1.NotifyPolicy.Kind */
-  {180, 6}, /* carillon.v1.JobHealth.State */
-  {186, 28}, /* carillon.v1.JobHealth.Reason */
-  {214, 3}, /* carillon.v1.LogPolicy.Overflow */
-  {217, 4}, /* carillon.v1.Machine.Kind */
-  {221, 8}, /* carillon.v1.Operation.Kind */
-  {229, 6}, /* carillon.v1.Operation.State */
-  {235, 7}, /* carillon.v1.Schedule.Overlap */
-  {242, 4}, /* carillon.v1.Schedule.CatchUp */
-  {246, 8}, /* carillon.v1.Interval.Unit */
-  {254, 4}, /* carillon.v1.ForecastResponse.Outlook */
-  {258, 12}, /* carillon.v1.Skip.Reason */
-  {270, 10}, /* carillon.v1.Execution.State */
-  {280, 4}, /* carillon.v1.Execution.ChildPolicy */
-  {284, 11}, /* carillon.v1.Execution.Origin */
-  {295, 4}, /* carillon.v1.OmittedHosts.Reason */
-  {299, 27}, /* carillon.v1.Waiting.Reason */
-  {326, 5}, /* carillon.v1.Waiting.Subject */
-  {331, 9}, /* carillon.v1.Attempt.Outcome */
-  {340, 5}, /* carillon.v1.ApprovalState.Decision */
-  {345, 7}, /* carillon.v1.EnqueueResponse.Disposition */
-  {352, 20}, /* carillon.v1.RequeuePlan.Reason */
-  {372, 4}, /* carillon.v1.LogLine.Stream */
-  {376, 4}, /* carillon.v1.SearchLogsResponse.Limit */
-  {380, 5}, /* carillon.v1.RunPlan.Value.Source */
-  {385, 6}, /* carillon.v1.ExecutionChanges.Change.Kind */
-  {391, 5}, /* carillon.v1.Hold.Scope */
-  {396, 2}, /* carillon.v1.LogChunk.Compression */
-  {398, 3}, /* carillon.v1.CrashReport.Evidence */
-  {401, 4}, /* carillon.v1.Worker.State */
-  {405, 5}, /* carillon.v1.FreezeRequest.Scope */
-  {410, 8}, /* carillon.v1.ClusterMember.Role */
-  {418, 4}, /* carillon.v1.ClusterMember.DiskLevel */
-  {422, 4}, /* carillon.v1.ClusterMember.Transport */
-  {426, 6}, /* carillon.v1.ClusterMember.Impairment */
-  {432, 6}, /* carillon.v1.CertificateTerm.Use */
-  {438, 11}, /* carillon.v1.Alert.Kind */
-  {449, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
-  {453, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
-  {457, 4}, /* carillon.v1.Consumer.Mode */
-  {461, 3}, /* carillon.v1.Host.State */
-  {464, 6}, /* carillon.v1.Host.AwayReason */
-  {470, 3}, /* carillon.v1.Job.CleanupScope */
-  {473, 4}, /* carillon.v1.FlowStep.When */
-  {477, 3}, /* carillon.v1.FlowStep.RetryScope */
-  {480, 9}, /* carillon.v1.JobRevision.Cause */
-  {489, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
-  {493, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
-  {498, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
-  {502, 3}, /* carillon.v1.Module.State */
-  {505, 7}, /* carillon.v1.Module.Route.SignatureScheme */
-  {512, 3}, /* carillon.v1.NoticeChannel.Format */
-  {515, 7}, /* carillon.v1.JobNotice.State */
+  {17, 131}, /* carillon.v1.Warning.Code */
+  {148, 3}, /* carillon.v1.RetryPolicy.Backoff */
+  {151, 3}, /* carillon.v1.RetryPolicy.OnLost */
+  {154, 7}, /* carillon.v1.Deduplication.Conflict */
+  {161, 4}, /* carillon.v1.Target.Mode */
+  {165, 3}, /* carillon.v1.Isolation.Mode */
+  {168, 11}, /* carillon.v1.NotifyPolicy.Kind */
+  {179, 6}, /* carillon.v1.JobHealth.State */
+  {185, 28}, /* carillon.v1.JobHealth.Reason */
+  {213, 3}, /* carillon.v1.LogPolicy.Overflow */
+  {216, 4}, /* carillon.v1.Machine.Kind */
+  {220, 8}, /* carillon.v1.Operation.Kind */
+  {228, 6}, /* carillon.v1.Operation.State */
+  {234, 7}, /* carillon.v1.Schedule.Overlap */
+  {241, 4}, /* carillon.v1.Schedule.CatchUp */
+  {245, 8}, /* carillon.v1.Interval.Unit */
+  {253, 4}, /* carillon.v1.ForecastResponse.Outlook */
+  {257, 12}, /* carillon.v1.Skip.Reason */
+  {269, 10}, /* carillon.v1.Execution.State */
+  {279, 4}, /* carillon.v1.Execution.ChildPolicy */
+  {283, 11}, /* carillon.v1.Execution.Origin */
+  {294, 4}, /* carillon.v1.OmittedHosts.Reason */
+  {298, 27}, /* carillon.v1.Waiting.Reason */
+  {325, 5}, /* carillon.v1.Waiting.Subject */
+  {330, 9}, /* carillon.v1.Attempt.Outcome */
+  {339, 5}, /* carillon.v1.ApprovalState.Decision */
+  {344, 7}, /* carillon.v1.EnqueueResponse.Disposition */
+  {351, 20}, /* carillon.v1.RequeuePlan.Reason */
+  {371, 4}, /* carillon.v1.LogLine.Stream */
+  {375, 4}, /* carillon.v1.SearchLogsResponse.Limit */
+  {379, 5}, /* carillon.v1.RunPlan.Value.Source */
+  {384, 6}, /* carillon.v1.ExecutionChanges.Change.Kind */
+  {390, 5}, /* carillon.v1.Hold.Scope */
+  {395, 2}, /* carillon.v1.LogChunk.Compression */
+  {397, 3}, /* carillon.v1.CrashReport.Evidence */
+  {400, 4}, /* carillon.v1.Worker.State */
+  {404, 5}, /* carillon.v1.FreezeRequest.Scope */
+  {409, 8}, /* carillon.v1.ClusterMember.Role */
+  {417, 4}, /* carillon.v1.ClusterMember.DiskLevel */
+  {421, 4}, /* carillon.v1.ClusterMember.Transport */
+  {425, 6}, /* carillon.v1.ClusterMember.Impairment */
+  {431, 6}, /* carillon.v1.CertificateTerm.Use */
+  {437, 11}, /* carillon.v1.Alert.Kind */
+  {448, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
+  {452, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
+  {456, 4}, /* carillon.v1.Consumer.Mode */
+  {460, 3}, /* carillon.v1.Host.State */
+  {463, 6}, /* carillon.v1.Host.AwayReason */
+  {469, 3}, /* carillon.v1.Job.CleanupScope */
+  {472, 4}, /* carillon.v1.FlowStep.When */
+  {476, 3}, /* carillon.v1.FlowStep.RetryScope */
+  {479, 9}, /* carillon.v1.JobRevision.Cause */
+  {488, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
+  {492, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
+  {497, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
+  {501, 3}, /* carillon.v1.Module.State */
+  {504, 7}, /* carillon.v1.Module.Route.SignatureScheme */
+  {511, 3}, /* carillon.v1.NoticeChannel.Format */
+  {514, 7}, /* carillon.v1.JobNotice.State */
 };
 
 const char *const carillon_field_replacements[] = {
-  [2746] = "Use a step's `inputs` to choose the values that the step receives.",
-  [2747] = "Use a step's `inputs` to say which step each value comes from.",
-  [2748] = "Set `repeatOnChange` on the steps instead.",
-  [2749] = "Set `undoes: none` on a step that only reports a failure.",
-  [2752] = "Set `onLost: fail` if an interrupted attempt must not be repeated.",
-  [2764] = "A function receives integers beyond 2^53 as `bigint`; convert them with `Number()` if needed.",
-  [2799] = "To retry each command of a sub-flow, put `retries` on the sub-flow's own steps.",
-  [3555] = NULL,
+  [2747] = "Use a step's `inputs` to choose the values that the step receives.",
+  [2748] = "Use a step's `inputs` to say which step each value comes from.",
+  [2749] = "Set `repeatOnChange` on the steps instead.",
+  [2750] = "Set `undoes: none` on a step that only reports a failure.",
+  [2753] = "Set `onLost: fail` if an interrupted attempt must not be repeated.",
+  [2765] = "A function receives integers beyond 2^53 as `bigint`; convert them with `Number()` if needed.",
+  [2800] = "To retry each command of a sub-flow, put `retries` on the sub-flow's own steps.",
+  [3556] = NULL,
 };

@@ -74,8 +74,8 @@ public struct Machine: WireMessage {
     case node
     /// One worker.
     case worker
-    /// Any number of workers, which choose their own names. Each has the host `POOL/HOST`. The credential
-    /// cannot be a ticket.
+    /// Any number of workers, which choose their own names. The cluster appends `@POOL` to their names
+    /// and hosts. The credential cannot be a ticket.
     case pool
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)

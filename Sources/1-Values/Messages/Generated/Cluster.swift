@@ -611,8 +611,10 @@ public struct ClusterStatus: WireMessage {
   /// When the last backup was taken. It is unset if none has been recorded, and for a caller whose role is
   /// limited to some jobs or queues.
   public var lastBackupTime: Instant?
+  /// Whether access control is off, so that anybody who can connect to a node can run commands.
+  public var insecure: Bool = false
 
-  public init(cluster: String = "", leader: String = "", term: UInt64 = 0, leaderSinceTime: Instant? = nil, members: [ClusterMember] = [], voters: UInt32 = 0, votersUp: UInt32 = 0, tolerates: UInt32 = 0, queues: [Queue] = [], deadLetters: UInt64 = 0, lateP99: TimeSpan? = nil, freezes: [FreezeRecord] = [], held: Bool = false, node: String = "", machineVersion: UInt64 = 0, zones: String = "", time: Instant? = nil, committed: UInt64 = 0, executions: [Count] = [], warnings: [String] = [], changeInProgress: Bool = false, schedules: UInt32 = 0, jobs: UInt32 = 0, workers: UInt32 = 0, events: UInt64 = 0, idempotencyKeys: UInt64 = 0, maxIdempotencyKeys: UInt64 = 0, alerts: [Alert] = [], alertCounts: [Count] = [], warningDetails: [Warning] = [], stallDuration: TimeSpan? = nil, lastBackupTime: Instant? = nil) {
+  public init(cluster: String = "", leader: String = "", term: UInt64 = 0, leaderSinceTime: Instant? = nil, members: [ClusterMember] = [], voters: UInt32 = 0, votersUp: UInt32 = 0, tolerates: UInt32 = 0, queues: [Queue] = [], deadLetters: UInt64 = 0, lateP99: TimeSpan? = nil, freezes: [FreezeRecord] = [], held: Bool = false, node: String = "", machineVersion: UInt64 = 0, zones: String = "", time: Instant? = nil, committed: UInt64 = 0, executions: [Count] = [], warnings: [String] = [], changeInProgress: Bool = false, schedules: UInt32 = 0, jobs: UInt32 = 0, workers: UInt32 = 0, events: UInt64 = 0, idempotencyKeys: UInt64 = 0, maxIdempotencyKeys: UInt64 = 0, alerts: [Alert] = [], alertCounts: [Count] = [], warningDetails: [Warning] = [], stallDuration: TimeSpan? = nil, lastBackupTime: Instant? = nil, insecure: Bool = false) {
     self.cluster = cluster
     self.leader = leader
     self.term = term
@@ -645,6 +647,7 @@ public struct ClusterStatus: WireMessage {
     self.warningDetails = warningDetails
     self.stallDuration = stallDuration
     self.lastBackupTime = lastBackupTime
+    self.insecure = insecure
   }
 
   public init() {}
@@ -1586,6 +1589,7 @@ extension ClusterStatus: @unsafe ProtobufCBacked {
     }
     if unsafe c.pointee.stall_duration != nil { self.stallDuration = try unsafe Reading.timeout(c.pointee.stall_duration, "stall_duration") }
     if unsafe c.pointee.last_backup_time != nil { self.lastBackupTime = try unsafe Reading.instant(c.pointee.last_backup_time, "last_backup_time") }
+    self.insecure = unsafe c.pointee.insecure != 0
   }
 
   @inline(never)
@@ -1665,6 +1669,7 @@ extension ClusterStatus: @unsafe ProtobufCBacked {
     if let lastBackupTime {
       unsafe c.pointee.last_backup_time = Writing.instant(lastBackupTime)
     }
+    unsafe c.pointee.insecure = insecure ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1701,6 +1706,7 @@ extension ClusterStatus: @unsafe ProtobufCBacked {
     writer.field("warningDetails", warningDetails)
     writer.field("stallDuration", stallDuration)
     writer.field("lastBackupTime", lastBackupTime)
+    writer.field("insecure", insecure)
     writer.endObject()
   }
 }

@@ -178,8 +178,6 @@ public struct Warning: WireMessage {
     case changedByUpgrade
     /// Several steps start at once, although they do not say so. The subjects are the first of them.
     case stepsStartAtOnce
-    /// Access control is off, so anybody who can connect to a node can run commands.
-    case accessControlOff
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -251,7 +249,6 @@ public struct Warning: WireMessage {
       case 118: self = .outcomeUnknown
       case 119: self = .changedByUpgrade
       case 130: self = .stepsStartAtOnce
-      case 131: self = .accessControlOff
       default: self = .unrecognized(rawValue)
       }
     }
@@ -324,7 +321,6 @@ public struct Warning: WireMessage {
       case .outcomeUnknown: 118
       case .changedByUpgrade: 119
       case .stepsStartAtOnce: 130
-      case .accessControlOff: 131
       case .unrecognized(let value): value
       }
     }
@@ -397,12 +393,11 @@ public struct Warning: WireMessage {
       case .outcomeUnknown: "OUTCOME_UNKNOWN"
       case .changedByUpgrade: "CHANGED_BY_UPGRADE"
       case .stepsStartAtOnce: "STEPS_START_AT_ONCE"
-      case .accessControlOff: "ACCESS_CONTROL_OFF"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .schedulesNotRestored, .clockJumped, .clusterTimeAhead, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs, .undoneBySync, .riskyDefault, .editionRemoved, .hostsOmitted, .hostsDiffer, .rebootNotExpected, .teamSyncFailed, .stopUndone, .memberMoved, .workOrphaned, .runInProgress, .runOverlaps, .failureOpen, .laterSuccess, .scheduleValuesDiffer, .otherSuccess, .outcomeUnknown, .changedByUpgrade, .stepsStartAtOnce, .accessControlOff]
+    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .schedulesNotRestored, .clockJumped, .clusterTimeAhead, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs, .undoneBySync, .riskyDefault, .editionRemoved, .hostsOmitted, .hostsDiffer, .rebootNotExpected, .teamSyncFailed, .stopUndone, .memberMoved, .workOrphaned, .runInProgress, .runOverlaps, .failureOpen, .laterSuccess, .scheduleValuesDiffer, .otherSuccess, .outcomeUnknown, .changedByUpgrade, .stepsStartAtOnce]
   }
 
   /// The kind of warning.

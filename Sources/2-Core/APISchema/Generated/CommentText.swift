@@ -390,6 +390,7 @@ extension Comments {
     carillon.v1.ClusterStatus.freezes The freezes that are in effect.
     carillon.v1.ClusterStatus.held Whether the cluster is held after a restore. No work starts until Release is called.
     carillon.v1.ClusterStatus.idempotency_keys The number of idempotency keys that are stored.
+    carillon.v1.ClusterStatus.insecure Whether access control is off, so that anybody who can connect to a node can run commands.
     carillon.v1.ClusterStatus.jobs The number of jobs.
     carillon.v1.ClusterStatus.last_backup_time When the last backup was taken. It is unset if none has been recorded, and for a caller whose role is limited to some jobs or queues.
     carillon.v1.ClusterStatus.late_p99 The 99th percentile of the delay between the scheduled time of recent runs and the grant of their leases.

@@ -481,6 +481,8 @@ public struct VersionRule: Sendable {
   public static let limitsAreRequired = VersionRule(since: .v13)
   /// A request that replaces a disabled job or schedule, and omits `enabled`, leaves it disabled.
   public static let omissionKeepsDisabled = VersionRule(since: .v13)
+  /// A credential can belong to a machine, and a ticket enrols a machine's key.
+  public static let enrolment = VersionRule(since: .v13)
   /// A worker with the label `only-selected=true` takes only the jobs that select it.
   static let onlySelectedWorkers = VersionRule(since: .v13)
 }

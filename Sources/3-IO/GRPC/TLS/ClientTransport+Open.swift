@@ -24,7 +24,7 @@ extension ClientTransport {
     if contexts.set.own?.node != nil { extraHeaders = ChecksummedFrames.extraHeaders }
     let peer = TLSPeer(
       server: TLSPeer.Server(address: address, expected: expected),
-      authorities: contexts.set.authorities)
+      authorities: contexts.set.authorities, nodeKeys: credentials.nodeKeys)
     let gate = TLSGate(peer, for: self)
     let tls = try gate.verification.clientHandler(contexts.client, serverName: address.serverName)
     // NIOSSL begins the handshake as soon as it is added, so the handlers above it come first.

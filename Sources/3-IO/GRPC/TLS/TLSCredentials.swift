@@ -24,6 +24,7 @@ public final class TLSCredentials: Sendable {
 
   private let minimum: TLSMinimum
   private let state: Mutex<Contexts>
+  private let pinned = Mutex<NodeKeys>(NodeKeys())
 
   /// - Throws: a problem if TLS does not support the type of the certificates or the key.
   public init(_ set: CertificateSet, minimum: TLSMinimum = .v13) throws(CertificateProblem) {
@@ -39,6 +40,12 @@ public final class TLSCredentials: Sendable {
   }
 
   public var current: CertificateSet { contexts.set }
+
+  /// The keys of the nodes that new connections accept.
+  public var nodeKeys: NodeKeys {
+    get { pinned.withLock { $0 } }
+    set { pinned.withLock { $0 = newValue } }
+  }
 
   var contexts: Contexts { state.withLock { $0 } }
 }

@@ -18,6 +18,7 @@ struct TLSPeer: Sendable {
   let server: Server?
   /// The CAs that this side trusts.
   let authorities: [ParsedCertificate]
+  var nodeKeys = NodeKeys()
 
   /// The peer's description in messages.
   var name: String { server.map { "the server at \($0.address)" } ?? "the client" }
@@ -46,6 +47,11 @@ struct TLSPeer: Sendable {
             create one with 'clusterctl cert init pki --node \
             \(expected ?? "NAME")=\(server.address.host)'
             """)
+      }
+      guard nodeKeys.admits(certificate) else {
+        return CertificateProblem(
+          "\(name) does not have the key that is enrolled for node '\(TLSPeer.shown(node))'",
+          hint: "it was removed or replaced, so stop it")
       }
       guard let expected, expected != node else { return nil }
       return CertificateProblem(

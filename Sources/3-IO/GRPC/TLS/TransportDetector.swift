@@ -73,6 +73,10 @@ final class TransportDetector: ChannelDuplexHandler, RemovableChannelHandler, Wa
       connection.server.handshakes.add(self)
     } else if alsoPlaintext {
       replace(by: [ChecksummedFrames(detectingFor: connection)], context)
+    } else if first.elementsEqual("PRI".utf8), connection.isLoopback,
+      connection.server.options.acceptsLocalPlaintext
+    {
+      replace(by: [], context)
     } else if first.count == 3 {
       refuse(PlaintextRefusal(toClientThatSent: Array(first)), context)
     }

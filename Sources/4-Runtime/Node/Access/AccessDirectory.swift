@@ -110,6 +110,13 @@ final class AccessDirectory {
     case .node(let name): return (BuiltInPrincipal.node(name), .distantFuture, nil)
     case .certificate(let subject):
       holder = table.holder(of: .certificate(subject))
+      if holder == nil, subject.hasPrefix("key=") {
+        throw .unauthenticated(
+          """
+          this worker's credential was revoked, or another machine has replaced it: join it again with \
+          'clusterctl worker join-command'
+          """)
+      }
       guard holder != nil else {
         throw .unauthenticated(
           """

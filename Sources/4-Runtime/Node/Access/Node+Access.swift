@@ -17,6 +17,11 @@ struct AccessWork {
   var nextWarning = Monotonic.zero
   /// The tokens with a renewal in progress.
   var renewingTokens: Set<ContentHash> = []
+  /// The hash of the founder's token, until this node has enabled access control with it.
+  var founderToken: ContentHash?
+  var isClosing = false
+  /// The keys that this node accepts from its peers. `TLSCredentials` has a copy.
+  var nodeKeys = NodeKeys()
 }
 
 /// Keeps this node's view of access control up to date, and exposes it to the services.
@@ -33,6 +38,7 @@ extension Node {
         members.contains { $0.node == id && !$0.isAnnounced }
         || configuration.configuration.isVoter(id) && configuration.index <= appliedPosition.index
     }
+    defer { updateNodeKeys() }
     guard let replicaBox,
       replicaBox.read({ $0.machine.access.revision }) != directory.table.revision
     else { return }
@@ -48,6 +54,7 @@ extension Node {
     logClockChange()
     if pipeline.directory.advance(to: wallClock) { pipeline.endRefusedCalls() }
     writePendingAudit()
+    closeNewCluster()
     accessWork.ticks += 1
     if accessWork.ticks % 4 == 0 { checkForReset() }
     if turn.now >= accessWork.nextWarning, let warning = adminWarning {
@@ -79,6 +86,9 @@ extension Node {
 
   public var access: AccessTable { pipeline.directory.table }
 
+  /// Whether this node knows that access control is off.
+  public var isOpenToAll: Bool { pipeline.directory.isKnown && !pipeline.directory.isOn }
+
   /// Returns the records that the caller may see, or nil if the caller may see everything.
   public func visibility(for call: NodeCall) -> Visibility? {
     guard pipeline.directory.isOn else { return nil }
@@ -108,6 +118,7 @@ extension Node {
   /// Returns the caller's principal, how it authenticated, and when its credential expires.
   public func identity(of call: NodeCall) -> WhoAmIResponse {
     var identity = WhoAmIResponse(principal: BuiltInPrincipal.anonymous, accessEnabled: access.isOn)
+    identity.enrolsMachines = access.isOn && options.tls?.ownHosts != nil
     let proof = call.requester.proof
     guard let holder = try? pipeline.directory.holder(of: proof, at: wallClock) else {
       return identity

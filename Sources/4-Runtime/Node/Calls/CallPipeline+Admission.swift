@@ -18,6 +18,7 @@ extension CallPipeline {
     let isForwarded = incoming.isForwarded
     var principal = directory.anonymous
     var refusal = transportRefusal(incoming, method)
+    if refusal != nil, isQuestion(incoming, request, method) { refusal = nil }
     if refusal == nil, method.isAPI {
       do {
         let proof = CallerProof(incoming, isForwarded: isForwarded)
@@ -38,6 +39,13 @@ extension CallPipeline {
       principal: principal, call: incoming, isForwarded: isForwarded, epoch: directory.epoch,
       callTrace: callTrace)
     let call = NodeCall(requester, method, request)
+    if node.accessWork.founderToken != nil, method.path.hasPrefix("/carillon."),
+      !isQuestion(incoming, request, method),
+      incoming.metadata[Trailers.identify] == nil
+        || method.definition != Methods.ClusterService.getEndpoints
+    {
+      return call.fail(withoutEffect: .founding)
+    }
     if !directory.isKnown, !isCurrent, needsAccessRules(call) {
       guard node.hasJoined else { return call.fail(withoutEffect: .notJoined) }
       return readObstacle == nil ? recheck(call, nil) : call.fail(impairedFailure(mayRepeat: true))
@@ -70,11 +78,23 @@ extension CallPipeline {
     }
   }
 
-  /// Rejects plaintext from other hosts, because anyone on the network could read a token or
-  /// impersonate a node.
+  /// Whether a node only asks about the cluster or its own membership. A removed node may do that too.
+  private func isQuestion(_ call: ServerCall, _ request: Bytes, _ method: ServedMethod) -> Bool {
+    guard method.definition == Methods.PeerService.join, call.isEncrypted, !call.isForwarded,
+      let request = try? Internal.JoinRequest(decoding: request)
+    else { return false }
+    return request.onlyAsks || request.node != 0
+  }
+
+  /// Rejects a key that is not enrolled, and plaintext that could expose a token or impersonate a node.
   private func transportRefusal(_ call: ServerCall, _ method: ServedMethod) -> Failure? {
-    guard directory.isOn, !call.isEncrypted, !call.isLoopback, method.path.hasPrefix("/carillon.")
-    else { return nil }
+    guard !call.isEncrypted else { return node.refusal(ofKeyIn: call) }
+    if !method.isAPI, node.options.tls?.allowsPlaintext == false,
+      method.path.hasPrefix("/carillon.")
+    {
+      return Failure(.permissionDenied, .permissionDenied, "calls between nodes need TLS")
+    }
+    guard directory.isOn, !call.isLoopback, method.path.hasPrefix("/carillon.") else { return nil }
     return .unauthenticated(
       """
       access control is on, so plaintext connections are only accepted from loopback addresses: \
@@ -89,7 +109,9 @@ extension CallPipeline {
     switch method.definition {
     case Methods.ClusterService.getEndpoints: call.metadata[Trailers.identify] != nil
     case Methods.ModuleService.callHook: call.metadata[HookSignature.metadataKey] != nil
-    case Methods.AccessService.getSignInOptions, Methods.AccessService.exchangeToken: true
+    case Methods.AccessService.getSignInOptions, Methods.AccessService.exchangeToken,
+      Methods.AccessService.enrol:
+      true
     case Methods.ClusterService.getStatus, Methods.MaintenanceService.diagnose:
       call.isForwarded && call.metadata[Trailers.callerNode] != nil
     default: false
@@ -209,4 +231,10 @@ extension CallPipeline {
     record.reason = reason.rawValue
     node.accessWork.audit.add(record)
   }
+}
+
+extension Failure {
+  fileprivate static let founding = Failure(
+    .unavailable, .notReady, "the cluster is being founded: try again",
+    retryAfter: .milliseconds(50))
 }

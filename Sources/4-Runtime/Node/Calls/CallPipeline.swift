@@ -129,10 +129,11 @@ extension Node {
   public func serve(
     into router: inout Router, _ method: Messages.Method, _ kind: MethodKind,
     checksLargeRequests: Bool = false, isForwardable: Bool = false,
-    _ handler: @escaping (NodeCall) -> Void
+    answersLocally: ((NodeCall) -> Bool)? = nil, _ handler: @escaping (NodeCall) -> Void
   ) {
     pipeline.serve(
-      method, kind, into: &router, checksLargeRequests: checksLargeRequests,
+      method, kind, into: &router, answersLocally: answersLocally,
+      checksLargeRequests: checksLargeRequests,
       isForwardable: isForwardable, handler)
   }
 

@@ -31,7 +31,7 @@ enum CallerProof: Hashable {
         self = .nothing
       }
     } else if call.isEncrypted, let certificate = call.certificate {
-      self = certificate.node.map { .node($0) } ?? .certificate(certificate.subject)
+      self = certificate.node.map { .node($0) } ?? .certificate(certificate.provedSubject)
     } else {
       self = call.isFromNode && call.isLoopback ? .node("local") : .nothing
     }
@@ -45,6 +45,12 @@ enum CallerProof: Hashable {
     case .certificate(let subject): .certificate(subject)
     case .token, .node, .nothing: nil
     }
+  }
+}
+
+extension ParsedCertificate {
+  fileprivate var provedSubject: String {
+    isOfWorker ? Credential.subject(ofKey: keyHash) : subject
   }
 }
 

@@ -186,8 +186,10 @@ extension Node {
       membership.joinAttempt = nil
       let cluster = ClusterID(high: response.clusterHigh, low: response.clusterLow)
       let node = NodeID(response.node)
-      storeIdentity(cluster, node) { [unowned self] in
-        startReplica(cluster, node, RestoredState(), emptyMachine)
+      storePrivateKeys(of: response) { [unowned self] in
+        storeIdentity(cluster, node) { [unowned self] in
+          startReplica(cluster, node, RestoredState(), emptyMachine)
+        }
       }
     }
     membership.joinAttempt = joinAttempt

@@ -1,3 +1,4 @@
+public import Certificates
 public import CoreMetrics
 public import GRPC
 import Raft
@@ -29,6 +30,10 @@ public struct NodeOptions: Sendable {
   public var tls: NodeTLS?
   /// The file with the keys that encrypt secrets.
   public var keyFile: String?
+  /// Where the node keeps the keys that it makes or receives. Nil if it does neither.
+  public var machineDirectory: MachineDirectory?
+  /// Whether the operator has asked for a cluster that may be open to everybody.
+  public var isInsecure = true
   /// The versions that the node claims to support. Only tests change them.
   package var peerVersion = Handshake.version
   package var machineVersion = StateMachine.newestVersion

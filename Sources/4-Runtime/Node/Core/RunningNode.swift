@@ -53,10 +53,14 @@ public final class RunningNode: Sendable {
       let certificates = try await pool.runIfActive(eventLoop: loop) {
         Result<CertificateWatch?, NodeEnd> { () throws(NodeEnd) in try CertificateWatch(options) }
       }.get().get()
+      let founderToken = try await pool.runIfActive(eventLoop: loop) {
+        Result<ContentHash?, NodeEnd> { () throws(NodeEnd) in try options.founderToken() }
+      }.get().get()
       let (node, inbox) = try await loop.submit {
         let turn = Turn(eventLoop: loop, polls: polls)
         let node = Node(turn: turn, options: options, pool: pool, logger: logger)
         node.certificates = certificates
+        node.accessWork.founderToken = founderToken
         node.onEnd = { ended.succeed($0) }
         return (NIOLoopBound(node, eventLoop: loop), node.inbox)
       }.get()
@@ -175,6 +179,7 @@ extension Node {
     var options = self.options.server
     options.maxMessage = max(options.maxMessage, .mebibytes(16))
     options.security = serverSecurity
+    options.acceptsLocalPlaintext = !self.options.isInsecure
     let server = Server(turn: turn, router: router, options: options)
     server.commonTrailers = { [unowned pipeline] in pipeline.commonTrailers }
     server.onAltered = { [unowned self] peer in

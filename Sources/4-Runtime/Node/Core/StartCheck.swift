@@ -18,7 +18,18 @@ public struct StartCheck: Sendable {
 
   public init(_ options: NodeOptions) { self.options = options }
 
-  public func checkCertificates() throws(NodeEnd) { _ = try CertificateWatch(options) }
+  /// The cluster's own certificates are skipped, because a start makes or renews them.
+  public func checkCertificates() throws(NodeEnd) {
+    if options.tls?.ownHosts == nil { _ = try CertificateWatch(options) }
+  }
+
+  /// Whether no node has used the data directory yet.
+  public var isEmpty: Bool { !DataDirectory.containsNode(path) && !Files.exists(path + "/log") }
+
+  public var isMember: Bool { DataDirectory.savedMembership(path: path) != nil && !isRemoved }
+
+  /// Whether the node was removed from its cluster, and knows it.
+  public var isRemoved: Bool { (try? DataDirectory.removalReason(path: path)) != nil }
 
   /// Returns a warning if files belong to another user but the node can still work.
   ///
@@ -35,7 +46,6 @@ public struct StartCheck: Sendable {
 
   /// Checks that this release can read the data, and that the node has a cluster to found or join.
   public func checkData() throws(NodeEnd) {
-    let isEmpty = !DataDirectory.containsNode(path) && !Files.exists(path + "/log")
     if !options.founds && options.join.isEmpty && isEmpty { throw .nothingToJoin(path) }
     let removal: String?
     do {

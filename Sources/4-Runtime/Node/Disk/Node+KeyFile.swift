@@ -1,3 +1,5 @@
+import Certificates
+import Files
 import GRPC
 import Logging
 import NIOCore
@@ -20,7 +22,10 @@ extension Node {
   /// The first read is on the loop, so that no call finds the node without its keys.
   func watchKeyFile() {
     guard let path = options.keyFile else { return }
-    use(KeyRing(reading: path))
+    // A new member receives this file when it joins.
+    if options.machineDirectory?.path(of: .secretKeys) != path || Files.exists(path) {
+      use(KeyRing(reading: path))
+    }
     pollKeyFile()
   }
 

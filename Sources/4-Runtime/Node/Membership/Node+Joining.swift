@@ -173,9 +173,10 @@ extension Node {
         Status(Failure(.unavailable, .notReady, "this node is still starting: try again")))
       return true
     }
-    let answer = Internal.JoinResponse(
+    var answer = Internal.JoinResponse(
       clusterHigh: cluster.high, clusterLow: cluster.low, node: hasJoined ? id.rawValue : 0,
       address: address.description, addressIndex: addressIndex.rawValue)
+    addNodeKeys(to: &answer)
     call.respond(answer.encoded(), at: .zero)
     return true
   }
@@ -230,8 +231,9 @@ extension Node {
     let joined = { [unowned self] (node: NodeID) in
       logger.info("member added", metadata: ["node": "\(node)", "name": "\(request.name)"])
       auditJoin(request, call)
-      let response = Internal.JoinResponse(
+      var response = Internal.JoinResponse(
         clusterHigh: cluster.high, clusterLow: cluster.low, node: node.rawValue)
+      addPrivateKeys(to: &response, for: call.call)
       call.respond(response.encoded(), at: appliedPosition)
     }
     guard let id = reserveCallID(completion, call, joined: joined) else { return }

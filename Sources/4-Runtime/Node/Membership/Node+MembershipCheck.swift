@@ -128,6 +128,7 @@ extension Node {
       if leaderID == nil, turn.now >= leadership.since + Node.leaderlessTimeout {
         checkMembership(among: configuration.configuration)
         findMovedMembers()
+        learnNodeKeys()
       }
       watchMembership()
     }
@@ -212,11 +213,15 @@ extension Node {
 
 extension NodeEnd {
   static func removed(_ options: NodeOptions, _ id: NodeID, _ cluster: ClusterID) -> NodeEnd {
-    NodeEnd(
+    let remedy =
+      options.tls?.ownHosts == nil
+      ? "start it with --rejoin"
+      : "run what 'clusterctl member join-command \(options.name)' prints"
+    return NodeEnd(
       .removed,
       """
-      \(options.name) (\(id)) was removed from cluster \(cluster): start it with --rejoin to \
-      move the data in \(options.dataDirectory) aside and join as a new member
+      \(options.name) (\(id)) was removed from cluster \(cluster): \(remedy) to move the data in \
+      \(options.dataDirectory) aside and join as a new member
       """)
   }
 }

@@ -22,14 +22,16 @@ struct CertificateWatch: Sendable {
   private(set) var isKeyExposed = false
   private let files: CertificateFiles
   private var reloader: CertificateReloader
+  private let options: NodeOptions
 
   /// Reads the files named in `options`. Returns nil if TLS is not configured.
   init?(_ options: NodeOptions) throws(NodeEnd) {
     guard let tls = options.tls else { return nil }
-    files = tls.files
+    (files, self.options) = (tls.files, options)
     // Created before the files are read, so that a change in between is detected.
     reloader = CertificateReloader(tls.files, node: options.name)
     do throws(CertificateProblem) {
+      try options.renewCertificate(at: Clock.now)
       let set = try CertificateSet(reading: tls.files, at: Clock.now, node: options.name)
       credentials = try TLSCredentials(set, minimum: tls.minimum)
     } catch {
@@ -46,6 +48,11 @@ struct CertificateWatch: Sendable {
   /// if there is one to log.
   mutating func poll(at now: Instant) -> Change? {
     checkKey()
+    if let own = credentials.current.own, let hosts = options.tls?.ownHosts,
+      MachineDirectory.isDue(own, at: now) || !hosts.allSatisfy(own.covers)
+    {
+      do { try options.renewCertificate(at: now) } catch { return refuse(error) }
+    }
     switch reloader.poll(at: now) {
     case .unchanged: return nil
     case .refused(let why):
@@ -90,5 +97,12 @@ struct CertificateWatch: Sendable {
     guard why != problem else { return nil }
     problem = why
     return .refused(why)
+  }
+}
+
+extension NodeOptions {
+  fileprivate func renewCertificate(at now: Instant) throws(CertificateProblem) {
+    guard let hosts = tls?.ownHosts else { return }
+    try machineDirectory?.renew(node: name, hosts: hosts, at: now)
   }
 }

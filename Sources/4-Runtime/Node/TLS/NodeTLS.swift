@@ -10,6 +10,9 @@ public struct NodeTLS: Hashable, Sendable {
   /// Also accepts plaintext, and falls back to it for peers without certificates. Intended for use
   /// while a cluster migrates to TLS.
   public var allowsPlaintext = false
+  /// Set if the cluster has its own CA. The node then renews its certificate for these hosts, enrols
+  /// machines, and checks the keys of its peers.
+  public var ownHosts: [String]?
 
   public init(files: CertificateFiles) { self.files = files }
 }

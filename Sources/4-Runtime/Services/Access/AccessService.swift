@@ -16,6 +16,11 @@ struct AccessService {
       let request = try CreateTokenRequest(decoding: call.request)
       try AccessService.refuseSecret(request.token?.principal, request.binding?.principal)
       try refuseAddress(request.token?.principal, "token.principal")
+      if request.token?.machine?.ticket == true, node.options.tls?.ownHosts == nil {
+        throw .field(
+          "token.machine.ticket", .fieldInvalid,
+          "this cluster has no certificate authority of its own, so nothing could redeem a ticket")
+      }
       return Command(try context.header(.createToken, call, Method.createToken), body: call.request)
     }
     context.registerWrite(&router, Method.rotateToken) { (call) throws(Failure) in
@@ -55,7 +60,18 @@ struct AccessService {
         try context.header(.createBinding, call, Method.createBinding), body: call.request)
     }
     context.registerWrite(&router, Method.deleteBinding, .deleteBinding)
-    context.registerWrite(&router, Method.disableAccess, .disableAccess)
+    context.registerWrite(&router, Method.disableAccess) { (call) throws(Failure) in
+      guard node.options.isInsecure else {
+        throw Failure(
+          .failedPrecondition, .fieldInvalid,
+          "anybody who can connect could then run commands: restart the nodes with --insecure first"
+        )
+      }
+      _ = try DisableAccessRequest(decoding: call.request)
+      return Command(
+        try context.header(.disableAccess, call, Method.disableAccess), body: call.request)
+    }
+    EnrolmentService(node).register(into: &router)
     context.registerRead(&router, Method.listTokens, .listTokens)
     context.registerRead(&router, Method.listBindings, .listBindings)
     context.registerAuditList(&router)

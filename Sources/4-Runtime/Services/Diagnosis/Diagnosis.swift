@@ -12,6 +12,7 @@ struct Diagnosis {
   let probe: HostProbe
   let buckets: BucketTransfers
   let hookRejections: HookRejections
+  let machines: MachineBinding
 
   /// How long to wait for the other members to report their status.
   static let memberPatience = TimeSpan.seconds(2)
@@ -143,7 +144,17 @@ struct Diagnosis {
     }
     facts.time = node.clockWarning.map { .bad($0.text, Node.clockRemedy) }
     facts.trial = node.trial
-    facts.hooks = hookRejections.findings(of: own.name, at: facts.now)
+    facts.hooks =
+      hookRejections.findings(of: own.name, at: facts.now)
+      + machines.findings(of: own.name, at: facts.now)
+    if node.isOpenToAll {
+      let text = "access control is off, so anybody who can connect to a node can run commands"
+      let remedy = "run 'clusterctl access enable'"
+      facts.access =
+        node.options.isInsecure
+        ? .advice(text, remedy)
+        : .bad(text, remedy + ", or accept that by starting the nodes with --insecure")
+    }
     facts.awaitsRestart =
       node.readMachine { machine in
         machine.allSessions.contains {

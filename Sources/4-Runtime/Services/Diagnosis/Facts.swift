@@ -100,7 +100,10 @@ struct Facts {
   /// Set while the cluster's time and this node's system clock disagree.
   var time: Finding?
   var bucketAccess: Finding?
-  /// One finding for each route of which this node has rejected correctly signed calls.
+  /// Nil if access control is on.
+  var access: Finding?
+  /// One finding for each route whose correctly signed calls this node has rejected, and for each worker
+  /// whose copy it refuses.
   var hooks: [DiagnoseResponse] = []
   /// The leader's own status, or nil if no leader responded.
   var leaderStatus: ClusterStatus?

@@ -38,6 +38,16 @@ extension Refusal.SignInRule {
       this ID token does not list your groups, so your personal tokens would lose their roles: use \
       'clusterctl login --browser', or ask the provider for a token with the groups claim
       """
+    case .noMachineTicket:
+      """
+      this ticket belongs to another cluster, was revoked, or has enrolled a machine that is gone: \
+      create a new one with join-command
+      """
+    case .machineTicketUsed:
+      "another machine has already used this ticket: create a new one with join-command"
+    case .machineTicketExpired: "this ticket has expired: create a new one with join-command"
+    case .keyOfMember:
+      "this is the key of a member: remove the node with 'clusterctl member remove', which revokes it"
     case .tooManyLogins: "too many logins were confirmed recently: try again in ten minutes"
     case .notRotatable:
       "a sign-in cannot be rotated: rotate the token that was used to sign in instead"

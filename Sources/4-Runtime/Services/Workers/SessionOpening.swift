@@ -32,6 +32,12 @@ struct SessionOpening {
   }
 
   private func open(_ command: Command, _ hello: Hello, _ call: NodeCall) {
+    var command = command
+    do throws(Failure) {
+      if let bound = try context.machines.bind(hello, of: call, on: node) {
+        command = Command(command.header, body: OpenSessionRequest(hello: bound).encoded())
+      }
+    } catch { return call.fail(error, at: node.appliedPosition) }
     var named = Hello(session: hello.session, unanswered: hello.unanswered)
     named.ttl = hello.ttl
     let warnings = AnswerWarnings(OpenSessionResponse.self) { [named] answer in

@@ -267,9 +267,13 @@ final class WorkStream {
   }
 
   private func open(_ hello: Hello) {
+    let bound: Hello
+    do throws(Failure) {
+      bound = try context.machines.bind(hello, of: call, on: node) ?? hello
+    } catch { return finish(error) }
     let command = Command(
       context.header(.openSession, of: call),
-      body: OpenSessionRequest(hello: hello).encoded())
+      body: OpenSessionRequest(hello: bound).encoded())
     node.submit(command, for: nil) { [self] answer in
       guard !isOver else { return }
       switch answer.result {

@@ -10,7 +10,8 @@ struct MemberCommand: AsyncParsableCommand {
       would put the quorum at risk, or if another change is in progress.
       """,
     subcommands: [
-      MemberList.self, MemberAdd.self, MemberReplace.self, MemberPromote.self, MemberMove.self,
+      MemberList.self, MemberJoin.self, MemberAdd.self, MemberReplace.self, MemberPromote.self,
+      MemberMove.self,
       MemberDrain.self, MemberRemove.self,
     ],
     defaultSubcommand: MemberList.self, aliases: ["members"])

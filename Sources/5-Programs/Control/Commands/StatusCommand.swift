@@ -78,6 +78,9 @@ enum StatusText {
     }
     lines.append(last)
     if let line = CertificateText.firstToEnd(in: status) { lines.append(line) }
+    if status.insecure {
+      lines.append("INSECURE  access control is off, so anybody who can connect can run commands")
+    }
     lines += HealthText.lines(status)
     // The alerts above already say what these warnings say.
     let hasAlerts = status.alerts.contains { $0.kind == .noProgress || $0.kind == .impairedNode }

@@ -26,13 +26,21 @@ package struct Cluster {
 
   package static func connect(_ options: GlobalOptions) async throws -> Cluster {
     let context = try Context.resolve(flags: options.endpoint)
-    return try await connect(options, context, context.clientOptions(options))
+    var limit = try options.callTimeout()
+    if options.timeout != nil, context.addresses.allSatisfy(\.isLoopback),
+      Terminal.variable("CARILLON_INSECURE") != "true",
+      await !context.addresses.waitUntilListening(for: limit, on: eventLoops.any())
+    {
+      limit = min(limit, .milliseconds(200))
+    }
+    return try await connect(options, context, await context.clientOptions(options), timeout: limit)
   }
 
   static func connect(
-    _ options: GlobalOptions, _ context: Context, _ clientOptions: ClientOptions
+    _ options: GlobalOptions, _ context: Context, _ clientOptions: ClientOptions,
+    timeout: TimeSpan? = nil
   ) async throws -> Cluster {
-    let timeout = try options.callTimeout()
+    let timeout = try timeout ?? options.callTimeout()
     let client = try await Client.connect(
       to: context.addresses, options: clientOptions,
       on: Cluster.eventLoops.any())
@@ -195,6 +203,7 @@ extension Problem {
     hint = entry("hint") ?? failure.hint
     if error.status.code == .unauthenticated,
       let login = try? Logins.ofUser?.read().first(where: { $0.overlaps(context.addresses) }),
+      login.authority == nil,
       let other = context.addresses.first(where: { !login.covers([$0]) })
     {
       hint =

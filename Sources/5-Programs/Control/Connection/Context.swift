@@ -46,8 +46,11 @@ struct Context {
     for path in candidates {
       if let context = try read(path) { return context }
     }
-    if let login = try Logins.ofUser?.read().first {
-      return Context(addresses: login.addresses, origin: "your last 'clusterctl login'")
+    let logins = try withCertificates(status: .usage) { () throws(CertificateProblem) in
+      try Logins.ofUser?.read()
+    }
+    if let login = logins?.first {
+      return Context(addresses: login.addresses, origin: "your last login")
     }
     return try parse([fallback], origin: "the built-in default, because no context file was found")
   }
@@ -99,19 +102,17 @@ struct Context {
   }
 
   /// Returns the options for connecting to `addresses`. TLS is used if a flag, the environment or
-  /// the context file names a CA. A saved login for these addresses supplies whatever those do not.
+  /// the context file names a CA. The saved login for the cluster supplies whatever those do not.
   func clientOptions(
     _ flags: GlobalOptions, logins: Logins? = .ofUser
-  ) throws(Problem) -> ClientOptions {
-    let login = try logins?.read().first { $0.covers(addresses) }
-    var options = try transport(flags, authority: authority ?? login?.authority)
-    // A user who passes a certificate wants to authenticate with it, but a token would take
-    // precedence.
-    let remembered = options.certificates?.own == nil ? login?.token : nil
+  ) async throws(Problem) -> ClientOptions {
+    var options = try transport(flags, authority: authority)
     do throws(CertificateProblem) {
-      try options.setToken(
-        try AccessToken.reading(file: flags.tokenFile == "-" ? "/dev/stdin" : flags.tokenFile)
-          ?? remembered, for: addresses)
+      let given = try AccessToken.reading(
+        file: flags.tokenFile == "-" ? "/dev/stdin" : flags.tokenFile)
+      options.token = given
+      try await options.useSavedLogin(for: addresses, in: logins, on: Cluster.eventLoops.any())
+      try options.setToken(options.token, for: addresses)
     } catch {
       throw Problem(error, status: .usage)
     }

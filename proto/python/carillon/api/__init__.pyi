@@ -112,7 +112,6 @@ class Warning(_Message):
     OUTCOME_UNKNOWN: _b.int
     CHANGED_BY_UPGRADE: _b.int
     STEPS_START_AT_ONCE: _b.int
-    ACCESS_CONTROL_OFF: _b.int
     code: _b.int
     subjects: _containers.RepeatedScalarFieldContainer[_b.str]
     message: _b.str
@@ -4216,6 +4215,7 @@ class ClusterStatus(_Message):
     warning_details: _containers.RepeatedCompositeFieldContainer[_api.Warning]
     stall_duration: _duration.Duration
     last_backup_time: _timestamp.Timestamp
+    insecure: _b.bool
     def __init__(_self, *,
         cluster: _b.str | None = ...,
         leader: _b.str | None = ...,
@@ -4249,6 +4249,7 @@ class ClusterStatus(_Message):
         warning_details: _t.Iterable[_api.Warning | _b.dict[_b.str, _t.Any]] | None = ...,
         stall_duration: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
         last_backup_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        insecure: _b.bool | None = ...,
     ) -> None: ...
 class ListMembersRequest(_Message):
     def __init__(_self

@@ -59,7 +59,7 @@ extension StateMachine {
   }
 
   /// Returns the host's workers or, if it has none, its last ones, which take no work.
-  func workers(onHost name: String) -> [SessionState] {
+  public func workers(onHost name: String) -> [SessionState] {
     let present =
       sessions(onHost: name).map { sessions[$0] }
       + (connectedHost(name).map { [$0.identity] } ?? [])

@@ -26,6 +26,7 @@ extension StateMachine {
         members.insert(member, at: index)
       }
       output.put(Keys.key(.member, member.node.rawValue), member.encoded())
+      if member.isGone { revokeKey(of: member, &output) }
     }
     // Deleting the record of a node that left long ago publishes no event.
     if command.isRemoved && !member.isAnnounced { return .success([]) }

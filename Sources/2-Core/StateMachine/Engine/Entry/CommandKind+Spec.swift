@@ -153,6 +153,7 @@ extension CommandKind {
     case .disableAccess:
       Spec("DisableAccess", .admin, AccessStatus.rules, [.clusterWide, .changesAccess])
     case .signIn: Spec("SignIn", .anyone, Token.rules, .changesAccess)
+    case .enrol: Spec("Enrol", .anyone, nil, .changesAccess)
     case .signOut: Spec("SignOut", .anyone, nil, .changesAccess)
     case .createIssuer: Spec("CreateIssuer", .admin, Issuer.rules, [.clusterWide, .changesAccess])
     case .updateIssuer: Spec("UpdateIssuer", .admin, Issuer.rules, [.clusterWide, .changesAccess])

@@ -126,6 +126,8 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case signOut = 189
   /// `RenewTokenCommand`, proposed by the leader.
   case renewToken = 190
+  /// `EnrolCommand`, proposed by the leader from machine version 13 on.
+  case enrol = 195
   case createIssuer = 191
   case updateIssuer = 192
   case deleteIssuer = 193

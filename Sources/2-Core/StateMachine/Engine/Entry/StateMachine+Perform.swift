@@ -188,6 +188,7 @@ extension StateMachine {
     case .enableAccess: try enableAccess(command.request(), command, &output)
     case .disableAccess: try disableAccess(command.request(), &output)
     case .signIn: try signIn(command.decode(SignInCommand.init), command, &output)
+    case .enrol: try enrol(command.decode(EnrolCommand.init), &output)
     case .signOut: try signOut(command.decode(SignInCommand.init), &output)
     case .createIssuer: try createIssuer(command.request(), command, &output)
     case .updateIssuer: try updateIssuer(command.request(), &output)

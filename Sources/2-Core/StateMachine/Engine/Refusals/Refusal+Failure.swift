@@ -51,6 +51,8 @@ extension Refusal {
       (.alreadyExists, .alreadyExists)
     case .denied, .foreignSession, .rightsLost: (.permissionDenied, .permissionDenied)
     case .signIn(.credentialEnded), .signIn(.ticketUsed): (.unauthenticated, .unauthenticated)
+    case .signIn(.noMachineTicket), .signIn(.machineTicketUsed), .signIn(.machineTicketExpired):
+      (.unauthenticated, .unauthenticated)
     case .signIn(.unboundIssuer): (.invalidArgument, .fieldInvalid)
     case .signIn(.issuedBeforeRevocation): (.unauthenticated, .unauthenticated)
     case .signIn(.tooManyLogins): (.resourceExhausted, .rateLimited)

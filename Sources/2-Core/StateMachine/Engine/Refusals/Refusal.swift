@@ -206,6 +206,11 @@ public enum Refusal: Error, Hashable, Sendable {
     case tooManyLogins = 14
     /// The ID token says nothing about groups, and the user's personal tokens would lose theirs.
     case groupsMissing = 15
+    case noMachineTicket = 16
+    case machineTicketUsed = 17
+    case machineTicketExpired = 18
+    /// The key of a node that is still a member would be revoked.
+    case keyOfMember = 19
   }
 
   /// Kinds of names, each with its own rules.

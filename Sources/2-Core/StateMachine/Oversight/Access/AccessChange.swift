@@ -82,6 +82,7 @@ extension StateMachine {
       guard end >= time + StateMachine.minAdminTerm || access.isOn && end >= access.adminsEnd
       else { throw .lastAdmin }
     }
+    try checkMembersKeepKeys(in: change.table)
     access = change.table
     for write in change.writes { output.changes.append(write) }
     advanceAccessRevision(&output)

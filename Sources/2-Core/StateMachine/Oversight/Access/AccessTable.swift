@@ -22,6 +22,8 @@ public struct AccessTable: Sendable {
   /// For each module, the number of bindings that let somebody with a narrowed role change its code.
   private var delegations: [String: Int] = [:]
   private var tokenIDs: [Credential: RecordID] = [:]
+  /// For each principal, its tokens that belong to machines, oldest first. Tickets are omitted.
+  private(set) var machineTokens: [String: [RecordID]] = [:]
   private var accounts: [String: Account] = [:]
 
   /// The bindings of one principal, sorted by id.
@@ -177,6 +179,10 @@ public struct AccessTable: Sendable {
     if let old = self.token(token.id) { remove(old) }
     tokens.insert(token, at: tokens.lowerBound(where: { $0.id < token.id }))
     for credential in token.credentials { tokenIDs[credential] = token.id }
+    if token.machine?.ticket == false {
+      machineTokens[token.principal] = (machineTokens[token.principal, default: []] + [token.id])
+        .sorted()
+    }
     guard token.signIn != nil else { return }
     signIns += 1
     firstSignInEnd = min(firstSignInEnd, token.end)
@@ -186,6 +192,9 @@ public struct AccessTable: Sendable {
     tokens.remove(at: tokens.lowerBound(where: { $0.id < token.id }))
     for credential in token.credentials { tokenIDs[credential] = nil }
     if token.signIn != nil { signIns -= 1 }
+    guard token.machine != nil else { return }
+    let others = machineTokens[token.principal, default: []].filter { $0 != token.id }
+    machineTokens[token.principal] = others.isEmpty ? nil : others
   }
 
   func signIns(of parent: RecordID) -> [TokenRecord] {

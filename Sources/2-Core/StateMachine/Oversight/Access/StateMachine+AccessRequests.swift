@@ -57,6 +57,7 @@ extension StateMachine {
     token.hasFixedExpiry =
       version.follows(.tokenRenewal) && token.secretHash != nil
       && request.token?.fixedExpiry == true
+    try bind(&token, to: request)
     var response = CreateTokenResponse()
     if let binding = request.binding {
       response.binding = try add(binding, command, to: &change).message
@@ -67,13 +68,18 @@ extension StateMachine {
       }
       // A request with the same secret is a repeat. A certificate subject can be granted again to
       // change its expiry.
-      if token.secretHash != nil || token.end == known.end {
+      if request.token?.subject.isEmpty == true || token.end == known.end {
         token = known
       } else {
         token.id = known.id
         change.put(token)
         change.endSignIns(of: token.id, by: token.end)
       }
+    } else if token.machine != nil, let hash = ContentHash(bytes: request.secretHash[...]),
+      let redeemed = access.tokens.first(where: { $0.usedTicket == hash })
+    {
+      // A late repeat must not make the ticket valid again.
+      token = redeemed
     } else {
       let oldest = time - StateMachine.endedTokenAge
       for ended in access.tokens.filter({ $0.end < oldest }).prefix(100) { change.remove(ended) }
@@ -96,7 +102,8 @@ extension StateMachine {
   /// A worker's token cannot manage anything, so an issuer's admins may create one to join a host.
   private func isForWorker(_ request: CreateTokenRequest) -> Bool {
     guard version.follows(.providerTimes), let who = request.token?.principal,
-      ExternalPrincipal(who) == nil, request.binding?.principal ?? who == who
+      request.token?.machine?.kind != .node, ExternalPrincipal(who) == nil,
+      request.binding?.principal ?? who == who
     else { return false }
     let roles =
       access.bindings(of: who).map(\.grant.role) + [request.binding?.role].compactMap(\.self)

@@ -236,6 +236,10 @@ extension StateMachine {
       let request = try read(RevokeTokenRequest.self)
       return .cluster(request.token.isEmpty ? request.principal : subject(token: request.token))
     case .renewToken: return .cluster()
+    case .enrol:
+      let request = try command.decode(EnrolCommand.init)
+      let name = request.ticket.flatMap { access.token(.ticket($0))?.principal } ?? request.founder
+      return CommandScope([], subject: "\(name) \(Credential.subject(ofKey: request.key))")
     case .signIn, .signOut:
       let request = try command.decode(SignInCommand.init)
       let shown = request.credential.flatMap { access.token($0) }.map { " token=\($0.id)" } ?? ""

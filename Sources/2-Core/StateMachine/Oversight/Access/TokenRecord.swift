@@ -7,6 +7,15 @@ public enum Credential: Hashable, Sendable {
   case token(ContentHash)
   /// The subject of a certificate that TLS has verified.
   case certificate(String)
+
+  /// An enrolled machine is known by the hash of its key, because anybody who has seen the CA's key can
+  /// forge a subject. No certificate has a subject of this form.
+  public static func key(_ hash: ContentHash) -> Credential { .certificate(subject(ofKey: hash)) }
+
+  public static func subject(ofKey hash: ContentHash) -> String { "key=\(hash)" }
+
+  /// A machine's unused ticket. No caller can present it as a credential.
+  static func ticket(_ hash: ContentHash) -> Credential { .certificate("ticket=\(hash)") }
 }
 
 /// The state of a ticket: a token in a link, which is valid for one sign-in.
@@ -35,6 +44,9 @@ struct TokenRecord: Hashable, Sendable {
   var hasFixedExpiry = false
   /// When `end` was last extended; nil if that has not happened since `issued`.
   var renewed: Instant?
+  var machine: Machine?
+  /// The hash of the ticket that a machine has redeemed for this credential.
+  var usedTicket: ContentHash?
 
   var validSince: Instant { renewed ?? issued }
   var lifetime: TimeSpan { end - validSince }
@@ -73,6 +85,7 @@ struct TokenRecord: Hashable, Sendable {
     token.renewTime = renewed
     token.createTime = issued
     token.creator = creator
+    token.machine = machine
     return token
   }
 }
@@ -90,11 +103,16 @@ extension TokenRecord {
     record.time(issued)
     record.time(end)
     // Earlier releases wrote only the lowest bit.
-    record.byte((previous == nil ? 0 : 1) | (hasFixedExpiry ? 2 : 0) | (renewed == nil ? 0 : 4))
+    let marks = [
+      previous != nil, hasFixedExpiry, renewed != nil, machine != nil, usedTicket != nil,
+    ]
+    record.byte(marks.reversed().reduce(0) { $0 << 1 | ($1 ? 1 : 0) })
     if let previous { record.content(previous) }
     if let renewed { record.time(renewed) }
     record.time(previousEnd)
     record.text(creator)
+    if let machine { record.blob(machine.encoded()) }
+    if let usedTicket { record.content(usedTicket) }
     if let signIn {
       record.id(signIn.parent)
       record.flag(signIn.isTicket)
@@ -117,6 +135,11 @@ extension TokenRecord {
     renewed = marks & 4 != 0 ? record.time() : nil
     previousEnd = record.time()
     creator = record.text()
+    if marks & 8 != 0 {
+      guard let stored = try? Machine(decoding: record.blob()) else { return nil }
+      machine = stored
+    }
+    usedTicket = marks & 16 != 0 ? record.content() : nil
     if !record.isAtEnd {
       signIn = SignIn(parent: record.id(), isTicket: record.flag(), limit: record.time())
     }

@@ -21,6 +21,10 @@ enum JoinForm {
       Field("labels", "Labels", .lines(2), hint: "Enter one KEY=VALUE per line, such as role=db."),
       Field("address", "Addresses at which the host reaches the nodes", .text, members).required,
     ]
+    let jobs = [
+      (value: "", label: "Only the jobs that select this host"), (value: "any", label: "Any job"),
+    ]
+    fields.insert(Field("jobs", "Jobs that it takes", .choice(jobs)), at: 1)
     let teams = try await context.teamNames().map { (value: $0, label: $0) }
     if !teams.isEmpty {
       let hint = "The host is given to this team, and its worker runs only that team's jobs."
@@ -32,6 +36,10 @@ enum JoinForm {
     return form.submits("Show join command") { values in
       var line = JoinLine(host: values.text("host"), endpoints: values.list("address"))
       (line.labels, line.authority) = (try values.labels("labels"), context.node.access.authority())
+      line.isTicket = context.identity.enrolsMachines
+      let known: Host? = try await context.readIfServed(
+        Methods.HostService.getHost, GetHostRequest(host: line.host))
+      line.isGeneral = values.text("jobs") == "any" || known?.takesAnyJob == true
       let addresses = line.endpoints.compactMap { Address($0) }
       let isLocal = addresses.allSatisfy(\.isLoopback)
       func require(_ holds: Bool, _ field: String, _ problem: String) throws {
@@ -48,7 +56,7 @@ enum JoinForm {
           <div class="form"><h1>Join \(line.host)</h1>\(if: isLocal, .callout(.warning, warning))\
           \(HTML.warnings(warnings))\
           <p>Install Carillon's package on the host, and run this command there.\
-          \(if: token != nil, " It contains a new token, and cannot be shown again.")</p>\
+          \(if: token != nil, " It contains a new credential, and cannot be shown again.")</p>\
           <pre class="command">\(line.service)</pre><p>Or run the worker in the foreground:</p>\
           <pre class="command">\(line.foreground)</pre><p>\(HTML.link("View hosts", .hosts))</p></div>
           """
@@ -73,9 +81,13 @@ enum JoinForm {
       }
       // A host that joins again keeps the scope of its role.
       let binding = list.bindings.isEmpty ? Binding(principal: who, role: .worker, team: team) : nil
+      line.isGeneral =
+        line.isGeneral || !team.isEmpty || list.bindings.contains { !$0.team.isEmpty }
+      var token = Token(principal: who)
+      if try await context.status().machineVersion >= 13 { token.machine = line.machine }
       return try await AccessForms.issue(
         Methods.AccessService.createToken, to: who, context, page: page
-      ) { CreateTokenRequest(token: Token(principal: who), secretHash: $0, binding: binding) }
+      ) { CreateTokenRequest(token: token, secretHash: $0, binding: binding) }
     }
   }
 

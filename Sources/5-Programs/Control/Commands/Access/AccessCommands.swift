@@ -8,7 +8,8 @@ struct AccessCommand: AsyncParsableCommand {
     abstract: "Manage access control: roles, tokens, quotas and single sign-on.",
     subcommands: [
       AccessGrant.self, AccessRotate.self, AccessRevoke.self, AccessList.self, AccessTokens.self,
-      AccessCreateToken.self, AccessPeople.self, AccessLock.self, AccessUnlock.self,
+      AccessCreateToken.self, AccessPrintToken.self, AccessPeople.self, AccessLock.self,
+      AccessUnlock.self,
       AccessEnable.self, AccessDisable.self, AccessWhoAmI.self, AccessCanI.self, IssuerCommand.self,
     ], defaultSubcommand: AccessList.self)
 }

@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import Certificates
+internal import Client
 internal import GRPC
 internal import Messages
 internal import Units

@@ -3,6 +3,7 @@ internal import Certificates
 internal import Client
 internal import GRPC
 internal import Messages
+internal import NIOPosix
 internal import Units
 
 struct LoginCommand: AsyncParsableCommand {
@@ -20,7 +21,8 @@ struct LoginCommand: AsyncParsableCommand {
       short-lived token of the cluster.
 
       Without --tls-authority, it shows the CA that the node presents and asks you to confirm \
-      it. Compare the fingerprint with the output of 'clusterctl cert show pki/authority.pem'.
+      it. Compare the fingerprint with the output of 'clusterctl cert show DATA/pki/authority.pem' on a \
+      node.
 
       Examples:
         clusterctl login 10.0.0.1:7600
@@ -55,9 +57,11 @@ struct LoginCommand: AsyncParsableCommand {
       try address.map { try Context.parse([$0], origin: "the command line") }
       ?? Context.resolve(flags: global.endpoint)
     let logins = try Logins.required()
-    let known = try logins.read().first { $0.overlaps(context.addresses) }?.authority
-    var options = try context.transport(
-      global, authority: context.authority ?? (fingerprint == nil ? known : nil))
+    var options = try context.transport(global, authority: context.authority)
+    if fingerprint == nil {
+      // Only the CA of an earlier login is used, because the token is replaced below.
+      try await options.useSavedLogin(for: context.addresses, on: Cluster.eventLoops.any())
+    }
     if options.certificates == nil, let authority = try await confirmedAuthority(of: context) {
       options = try context.transport(global, authority: logins.keep([authority]))
     }
@@ -84,7 +88,7 @@ struct LoginCommand: AsyncParsableCommand {
     let isViewer = identity.bindings.contains { $0.role.covers(.viewer) }
     let addresses = isViewer ? await cluster.knownAddresses() : context.addresses
     await cluster.close()
-    try logins.add(token, for: addresses, options)
+    try logins.add(token, for: addresses, authorities: options.certificates?.authorities)
     Printer(format: cluster.output).object(identity, name: identity.principal) {
       AccessText.lines(identity) + ["the token is saved in \(logins.path)"]
     }
@@ -234,12 +238,16 @@ struct LogoutCommand: AsyncParsableCommand {
 
   func run() async throws {
     let addresses = try Context.resolve(flags: global.endpoint).addresses
-    let logins = try Logins.required()
-    let ended = try logins.read().filter { $0.overlaps(addresses) }
+    let (logins, saved) = (try Logins.required(), try Logins.required().read())
+    var options = ClientOptions()
+    try? await options.useSavedLogin(for: addresses, on: Cluster.eventLoops.any())
+    let ended = saved.filter {
+      options.token == nil ? $0.overlaps(addresses) : $0.token == options.token
+    }
     guard !ended.isEmpty else {
       return Terminal.print("you are not logged in to \(addresses[0])")
     }
-    try logins.update { $0.removeAll { $0.overlaps(addresses) } }
+    try logins.update { $0.removeAll(where: ended.contains) }
     for login in ended {
       do { try await signOut(login) } catch {
         let reason = (error as? Problem)?.message ?? "\(error)"

@@ -1,4 +1,6 @@
 internal import ArgumentParser
+internal import Certificates
+internal import Client
 internal import GRPC
 internal import Messages
 internal import Units
@@ -50,7 +52,9 @@ struct AccessEnable: ClusterCommand {
     let logins = noLogin ? nil : try Logins.required()
     let earlier = try logins?.read() ?? []
     // Save the token first, so that the only admin has it even if this command is interrupted.
-    try logins?.add(new.token, for: await cluster.knownAddresses(), cluster.options)
+    try logins?.add(
+      new.token, for: await cluster.knownAddresses(),
+      authorities: cluster.options.certificates?.authorities)
 
     let request = EnableAccessRequest(principal: admin, secretHash: new.hash, lifetime: lifetime)
     let status: AccessStatus
@@ -80,7 +84,7 @@ struct AccessDisable: ClusterCommand {
     commandName: "disable", abstract: "Disable access control.",
     discussion: """
       Anyone who can connect to the cluster can then do everything. Tokens and roles are kept, \
-      and apply again when you re-enable access control.
+      and apply again when you re-enable access control. The nodes must run with --insecure.
 
       Examples:
         clusterctl access disable

@@ -148,7 +148,7 @@ struct WatchCommand: AsyncParsableCommand {
         options.tokenFile = folder + "/token"
       }
       return try await Cluster.connect(
-        options, context, context.clientOptions(options, logins: nil))
+        options, context, await context.clientOptions(options, logins: nil))
     }
     return try await Cluster.connect(global)
   }

@@ -9,10 +9,13 @@ struct WorkerJoin: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "join-command", abstract: "Print the command that joins a host as a worker.",
     discussion: """
-      Paste the printed command into a shell on that host. It contains the addresses of the \
-      nodes and the cluster's CA certificate. If access control is enabled, it also contains a \
-      new token for worker-HOST, which has only the worker role. The cluster renews the token \
-      while the worker is connected.
+      Paste the printed command into a shell on that host. It contains the addresses of the nodes, the \
+      cluster's CA certificate, and a ticket that works once, within an hour. The host's certificate \
+      fixes its name and labels, and replaces its earlier credentials. The host takes only the jobs \
+      that select it, unless you give --general, --team or --queue.
+
+      With --pool, or in a cluster without a CA of its own, the command contains a token instead. The \
+      cluster renews the token while a worker is connected.
 
       With --team, the worker runs only that team's jobs. It keeps this limit when you join the host \
       again, until you revoke its role.
@@ -20,6 +23,7 @@ struct WorkerJoin: ClusterCommand {
       Examples:
         clusterctl worker join-command db1
         clusterctl worker join-command db1 --team billing
+        clusterctl worker join-command batch --pool
         clusterctl worker join-command db1 --service --user postgres \\
           --label rack=b4 | ssh db1 sh
         clusterctl worker join-command build1 -- --slots 16 \\
@@ -31,6 +35,9 @@ struct WorkerJoin: ClusterCommand {
   var host: String
   @Flag(help: "Run the worker as the package's systemd service instead of in the foreground.")
   var service = false
+  @Flag(help: "Also take the jobs that do not select this host.") var general = false
+  @Flag(help: "Print a command that any number of general or short-lived workers can use.")
+  var pool = false
   @Option(
     help: ArgumentHelp(
       "An additional label for the worker. Can be repeated.", valueName: "key=value"))
@@ -80,10 +87,12 @@ struct WorkerJoin: ClusterCommand {
     for name in queue where !WorkerOptions.isQueueName(name) {
       throw ValidationError("invalid queue name '\(name)': \(WorkerOptions.queueNameRule)")
     }
+    if pool, team != nil { throw ValidationError("--pool cannot be used with --team") }
     if team == "" { throw ValidationError("--team must not be empty") }
     if user.contains("") { throw ValidationError("--user must not be empty") }
-    if flags.contains(where: { $0 == "--data" || $0.hasPrefix("--data=") }) {
-      throw ValidationError("--data must come before the separator '--'")
+    for flag in ["--data", "--label"]
+    where flags.contains(where: { $0 == flag || $0.hasPrefix(flag + "=") }) {
+      throw ValidationError("\(flag) must come before the separator '--'")
     }
     if service, data != nil {
       throw ValidationError(
@@ -105,23 +114,36 @@ struct WorkerJoin: ClusterCommand {
     (line.labels, line.users, line.queues) = (try labels(), user, queue)
     (line.flags, line.data) = (flags, data)
     let authorities = cluster.options.certificates?.authorities ?? []
-    line.authority = String(decoding: authorities.flatMap(\.pem), as: UTF8.self)
     let caller: WhoAmIResponse = try await cluster.read(
       Methods.AccessService.whoAmI, WhoAmIRequest())
+    line.authority =
+      caller.enrolsMachines
+      ? try await cluster.ownAuthority()
+      : String(decoding: authorities.flatMap(\.pem), as: UTF8.self)
+    (line.isPool, line.isTicket) = (pool, caller.enrolsMachines && !pool)
+    let known: Host? = try? await cluster.read(
+      Methods.HostService.getHost, GetHostRequest(host: host))
+    line.isGeneral = general || team != nil || known?.takesAnyJob == true
+    guard !line.isTicket || days == nil && !fixedExpiry else {
+      throw Problem(
+        "--days and --fixed-expiry have no effect, because the host gets a certificate that renews itself",
+        hint: "remove them; 'clusterctl access revoke \(line.principal)' ends the host's access",
+        status: .usage)
+    }
     if caller.accessEnabled {
-      if authorities.isEmpty, let exposed = addresses.first(where: { !$0.isLoopback }) {
+      if line.authority.isEmpty, let exposed = addresses.first(where: { !$0.isLoopback }) {
         throw Problem(
           "a worker will not send its token to \(exposed) without TLS",
           hint: "specify the cluster's CA certificate with --tls-authority FILE", status: .usage)
       }
-      line.token = try await makeToken(for: line.principal, lifetime, cluster)
+      try await addToken(to: &line, lifetime, cluster)
     }
     if let team {
       let assigned = try await cluster.assign(host, to: HostOwners(teams: [team]), isDryRun: false)
       Terminal.printError(assigned.line)
     }
     await cluster.reportUsers(ofHost: host)
-    if let end = authorities.map(\.end).max() {
+    if !caller.enrolsMachines, let end = authorities.map(\.end).max() {
       Terminal.printError(
         """
         the CA certificate expires on \(AccessText.date(end)); after you renew it, join the \
@@ -137,8 +159,6 @@ struct WorkerJoin: ClusterCommand {
         """
       ])
     }
-    let known: Host? = try? await cluster.read(
-      Methods.HostService.getHost, GetHostRequest(host: host))
     if let known, known.connection != nil { Terminal.printError(Self.note(aboutSSHHost: known)) }
     let command = service ? line.service : line.foreground
     Printer(format: cluster.output).tree(
@@ -192,16 +212,22 @@ struct WorkerJoin: ClusterCommand {
     return Binding(name: name, principal: who, role: .worker, queues: queue, team: limit)
   }
 
-  private func makeToken(for who: String, _ lifetime: TimeSpan?, _ cluster: Cluster) async throws
-    -> AccessToken
+  private func addToken(to line: inout JoinLine, _ lifetime: TimeSpan?, _ cluster: Cluster)
+    async throws
   {
+    let who = line.principal
     let existing = try await cluster.bindings(of: who)
     let role = try binding(for: who, beside: existing)
     let new = NewToken()
+    line.token = new.token
+    if !role.team.isEmpty { line.isGeneral = true }
     var request = CreateTokenRequest(
       token: Token(principal: who), lifetime: lifetime, binding: role)
     request.secretHash = new.hash
     request.token?.fixedExpiry = fixedExpiry
+    let status: ClusterStatus = try await cluster.read(
+      Methods.ClusterService.getStatus, GetStatusRequest(local: true))
+    if status.machineVersion >= 13 || pool { request.token?.machine = line.machine }
     let made: CreateTokenResponse = try await cluster.write(
       Methods.AccessService.createToken, request)
     let isRenewable = try? await cluster.tokens(of: who).first { $0.id == made.token?.id }?
@@ -211,10 +237,12 @@ struct WorkerJoin: ClusterCommand {
         ? "; use it before \($0). It is renewed while the worker is connected"
         : "; it expires on \($0), so join the host again before then"
     }
-    Terminal.printError("the command contains a new token for \(who)\(expiry ?? "")")
+    Terminal.printError(
+      line.isTicket
+        ? "the command contains a ticket for \(who), which works once, within an hour"
+        : "the command contains a new token for \(who)\(expiry ?? "")")
     if !role.team.isEmpty {
       Terminal.printError("the worker runs only the jobs of team \(role.team)")
     }
-    return new.token
   }
 }

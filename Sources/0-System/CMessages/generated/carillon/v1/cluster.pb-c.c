@@ -1161,7 +1161,7 @@ const ProtobufCMessageDescriptor carillon__v1__alert__descriptor =
   (ProtobufCMessageInit) carillon__v1__alert__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__cluster_status__field_descriptors[32] =
+static const ProtobufCFieldDescriptor carillon__v1__cluster_status__field_descriptors[33] =
 {
   {
     "cluster",
@@ -1547,6 +1547,18 @@ static const ProtobufCFieldDescriptor carillon__v1__cluster_status__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "insecure",
+    41,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ClusterStatus, insecure),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__cluster_status__field_indices_by_name[] = {
   28,   /* field[28] = alert_counts */
@@ -1560,6 +1572,7 @@ static const unsigned carillon__v1__cluster_status__field_indices_by_name[] = {
   11,   /* field[11] = freezes */
   12,   /* field[12] = held */
   25,   /* field[25] = idempotency_keys */
+  32,   /* field[32] = insecure */
   22,   /* field[22] = jobs */
   31,   /* field[31] = last_backup_time */
   10,   /* field[10] = late_p99 */
@@ -1587,7 +1600,7 @@ static const ProtobufCIntRange carillon__v1__cluster_status__number_ranges[3 + 1
   { 1, 0 },
   { 3, 1 },
   { 40, 31 },
-  { 0, 32 }
+  { 0, 33 }
 };
 const ProtobufCMessageDescriptor carillon__v1__cluster_status__descriptor =
 {
@@ -1597,7 +1610,7 @@ const ProtobufCMessageDescriptor carillon__v1__cluster_status__descriptor =
   "Carillon__V1__ClusterStatus",
   "carillon.v1",
   sizeof(Carillon__V1__ClusterStatus),
-  32,
+  33,
   carillon__v1__cluster_status__field_descriptors,
   carillon__v1__cluster_status__field_indices_by_name,
   3,  carillon__v1__cluster_status__number_ranges,

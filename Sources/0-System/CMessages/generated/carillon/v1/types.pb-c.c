@@ -283,7 +283,7 @@ const ProtobufCMessageDescriptor carillon__v1__count__descriptor =
   (ProtobufCMessageInit) carillon__v1__count__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[67] =
+static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[66] =
 {
   { "CODE_UNSPECIFIED", "CARILLON__V1__WARNING__CODE__CODE_UNSPECIFIED", 0 },
   { "FIELD_WITHOUT_EFFECT", "CARILLON__V1__WARNING__CODE__FIELD_WITHOUT_EFFECT", 1 },
@@ -351,14 +351,12 @@ static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_numb
   { "OUTCOME_UNKNOWN", "CARILLON__V1__WARNING__CODE__OUTCOME_UNKNOWN", 118 },
   { "CHANGED_BY_UPGRADE", "CARILLON__V1__WARNING__CODE__CHANGED_BY_UPGRADE", 119 },
   { "STEPS_START_AT_ONCE", "CARILLON__V1__WARNING__CODE__STEPS_START_AT_ONCE", 130 },
-  { "ACCESS_CONTROL_OFF", "CARILLON__V1__WARNING__CODE__ACCESS_CONTROL_OFF", 131 },
 };
 static const ProtobufCIntRange carillon__v1__warning__code__value_ranges[] = {
-{0, 0},{37, 20},{90, 46},{100, 48},{110, 55},{130, 65},{0, 67}
+{0, 0},{37, 20},{90, 46},{100, 48},{110, 55},{130, 65},{0, 66}
 };
-static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[67] =
+static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[66] =
 {
-  { "ACCESS_CONTROL_OFF", 66 },
   { "ADMIN_TOKEN_EXPIRING", 34 },
   { "CERTIFICATE_FILES", 30 },
   { "CERTIFICATE_VALIDITY", 29 },
@@ -433,9 +431,9 @@ const ProtobufCEnumDescriptor carillon__v1__warning__code__descriptor =
   "Code",
   "Carillon__V1__Warning__Code",
   "carillon.v1",
-  67,
+  66,
   carillon__v1__warning__code__enum_values_by_number,
-  67,
+  66,
   carillon__v1__warning__code__enum_values_by_name,
   6,
   carillon__v1__warning__code__value_ranges,

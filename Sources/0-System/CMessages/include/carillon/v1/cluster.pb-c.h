@@ -259,10 +259,11 @@ struct  Carillon__V1__ClusterStatus
   Carillon__V1__Warning **warning_details;
   Google__Protobuf__Duration *stall_duration;
   Google__Protobuf__Timestamp *last_backup_time;
+  protobuf_c_boolean insecure;
 };
 #define CARILLON__V1__CLUSTER_STATUS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__cluster_status__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, NULL, 0,NULL, 0, 0, 0, 0,NULL, 0, NULL, 0,NULL, 0, {0,NULL}, 0, {0,NULL}, NULL, 0, 0,NULL, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0,NULL, 0,NULL, NULL, NULL }
+    , {0,NULL}, {0,NULL}, 0, NULL, 0,NULL, 0, 0, 0, 0,NULL, 0, NULL, 0,NULL, 0, {0,NULL}, 0, {0,NULL}, NULL, 0, 0,NULL, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0,NULL, 0,NULL, NULL, NULL, 0 }
 
 
 struct  Carillon__V1__ListMembersRequest

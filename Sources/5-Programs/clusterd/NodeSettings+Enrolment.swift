@@ -1,0 +1,152 @@
+import Certificates
+import Client
+import GRPC
+import Glibc
+import Messages
+import NIOCore
+import NIOPosix
+import Node
+import Sandbox
+import Sealing
+import Units
+
+/// Gives a node the credentials of a closed cluster: it makes them as the founder, or enrols.
+extension NodeSettings {
+  /// Whether the node will make or receive its credentials, or has done so. A node with other data keeps
+  /// running as it did.
+  static func usesMachineDirectory(_ options: NodeOptions, hasTicket: Bool) -> Bool {
+    hasTicket || MachineDirectory(data: options.dataDirectory).has(.record)
+      || !options.isInsecure && StartCheck(options).isEmpty
+  }
+
+  /// Uses the files in the machine's directory, unless the settings name others.
+  mutating func useMachineDirectory(_ reader: SettingReader) throws(UsageFailure) {
+    let directory = MachineDirectory(data: Daemon.absolute(options.dataDirectory))
+    options.machineDirectory = directory
+    guard options.tls == nil else { return }
+    guard try reader.bool("allowPlaintext") != true else {
+      throw reader.invalid(
+        "allowPlaintext",
+        "anybody who can connect could then act as a node: remove this setting, or add --insecure")
+    }
+    var tls = NodeTLS(files: directory.files)
+    tls.minimum = try NodeSettings.readMinimum("tls.minimum", reader) ?? tls.minimum
+    let console = (try? reader.address("console"))?.host
+    let hosts = [(options.advertise ?? options.listen).host, options.listen.host, console]
+    tls.ownHosts = (hosts.compactMap(\.self) + (try reader.strings("consoleHosts")))
+      .filter(MachineDirectory.isValid)
+    if tls.ownHosts == [] { tls.ownHosts = ["localhost"] }
+    options.tls = tls
+  }
+
+  /// Runs before the node starts, and changes nothing if the node already has its credentials.
+  mutating func obtainCredentials(hasTicket: Bool) async throws {
+    guard let directory = options.machineDirectory else { return }
+    let check = StartCheck(options)
+    let record = MachineRecord(name: options.name, listen: options.listen, endpoints: options.join)
+    let enrolment = Enrolment(
+      data: Daemon.absolute(options.dataDirectory),
+      addresses: options.join.filter { $0 != options.listen },
+      hosts: options.tls?.ownHosts ?? [])
+    if hasTicket {
+      guard !options.founds, !enrolment.addresses.isEmpty, options.tls?.ownHosts != nil else {
+        throw UsageFailure(
+          .usage, "--ticket-stdin needs --join, and excludes --found and --tls-directory")
+      }
+      options.rejoins = true
+      return try await enrolment.redeemPastedTicket(as: record)
+    }
+    if options.founds, check.isEmpty { return try await found(in: directory, record) }
+    guard !enrolment.addresses.isEmpty else { return }
+    guard options.tls?.ownHosts != nil else {
+      try HostFiles.makeDirectories(options.dataDirectory)
+      return try directory.write(record.encoded, to: .record)
+    }
+    let isEnrolled = directory.has(.record) && !directory.has(.founding)
+    guard check.isEmpty && !isEnrolled || check.isRemoved && options.rejoins else { return }
+    // A service has enrolled with a ticket in an earlier step, and has no login.
+    if try await !enrol(enrolment, record), !isEnrolled {
+      throw UsageFailure(
+        .configuration,
+        """
+        this node has no ticket, and you have no admin login for a cluster that enrols machines: run what \
+        'clusterctl member join-command \(options.name)' prints. To join a cluster with its own \
+        certificates, add --tls-directory, and for an open one, add --insecure
+        """)
+    }
+  }
+
+  private func enrol(_ enrolment: Enrolment, _ record: MachineRecord) async throws -> Bool {
+    let loop = MultiThreadedEventLoopGroup.singleton.any()
+    if await !enrolment.addresses.waitUntilListening(for: .seconds(5), on: loop) {
+      Daemon.warn("waiting for the cluster at \(enrolment.addresses[0])")
+      _ = await enrolment.addresses.waitUntilListening(for: .hours(24 * 365), on: loop)
+    }
+    let plain = options.name.lowercased().filter { $0.isASCII && ($0.isLetter || $0.isNumber) }
+    var token = Token(principal: "node-\(plain.isEmpty ? "unnamed" : plain.prefix(90))")
+    token.machine = Machine(kind: .node, name: options.name, ticket: true)
+    return try await enrolment.enrolWithLogin(token, as: record)
+  }
+
+  private mutating func found(in directory: MachineDirectory, _ record: MachineRecord) async throws
+  {
+    guard !options.isInsecure || !directory.has(.record) else {
+      throw UsageFailure(
+        .configuration,
+        "\(directory.path) belongs to a closed cluster: remove --insecure, or move it away")
+    }
+    if options.tls?.ownHosts != nil {
+      // The other nodes cannot listen before they have enrolled, so one that does has a cluster.
+      let others = options.join.filter { $0 != options.listen && $0 != options.advertise }
+      guard await !others.isAnyListening(on: MultiThreadedEventLoopGroup.singleton.any()) else {
+        throw UsageFailure(
+          .configuration,
+          """
+          \(options.dataDirectory) is empty, but a node in --join is already running, so --found would \
+          create a second cluster: start without --found to join the existing one
+          """)
+      }
+      options.join = []
+    }
+    try HostFiles.makeDirectories(options.dataDirectory)
+    var generator = SystemRandomNumberGenerator()
+    let token = AccessToken(using: &generator)
+    try directory.write(token.hash.bytes, to: .founding)
+    if options.keyFile == directory.path(of: .secretKeys), !directory.has(.secretKeys) {
+      try directory.write(KeyFile.newLine(), to: .secretKeys)
+    }
+    if options.tls?.ownHosts != nil { try directory.createAuthority(at: HostFiles.wallClock()) }
+    try directory.write(record.encoded, to: .record)
+    try directory.write(Bytes((token.secret + "\n").utf8), to: .adminToken)
+    guard savesLogin, let file = options.tls?.files.authority else { return }
+    do {
+      guard let logins = Logins.ofUser else { throw CertificateProblem("HOME is not set") }
+      let authorities = try ParsedCertificate.all(inPEM: FileSystem.read(file), of: file)
+      try logins.add(token, for: [options.advertise ?? options.listen], authorities: authorities)
+      try directory.remove(.adminToken)
+    } catch {
+      Daemon.warn("your admin token is in \(directory.path(of: .adminToken)), because \(error)")
+    }
+  }
+
+  /// Returns this machine's address on the route to a node. Connecting a UDP socket sends nothing.
+  static func ownAddress(toward node: Address) -> Address? {
+    guard let target = try? SocketAddress.makeAddressResolvingHost(node.host, port: node.port)
+    else {
+      return nil
+    }
+    let bound = DatagramBootstrap(group: MultiThreadedEventLoopGroup.singleton).connect(to: target)
+    guard let channel = try? bound.wait() else { return nil }
+    defer { channel.close(promise: nil) }
+    return channel.localAddress?.ipAddress.map { Address(host: $0, port: 7600) }
+  }
+}
+
+extension Logins {
+  /// The user's saved logins, which jobs must not read. The directory is created, so that it also hides a
+  /// later login.
+  static var hiddenDirectory: [String] {
+    guard let logins = ofUser, (try? logins.makeDirectory()) != nil else { return [] }
+    return [logins.directory]
+  }
+}
