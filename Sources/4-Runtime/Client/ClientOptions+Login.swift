@@ -1,5 +1,5 @@
 package import Certificates
-public import GRPC
+package import GRPC
 package import NIOCore
 internal import NIOPosix
 internal import SystemClock
@@ -76,9 +76,9 @@ extension [Address] {
 
   /// Waits for a cluster that is just being started, whose founder saves its login before it listens.
   package func waitUntilListening(for limit: TimeSpan, on loop: any EventLoop) async -> Bool {
-    let end = BootClock.now + limit
+    let end = ContinuousClock.now + .microseconds(limit.microseconds)
     while await !isAnyListening(on: loop) {
-      guard BootClock.now < end, (try? await Task.sleep(for: .milliseconds(50))) != nil else {
+      guard ContinuousClock.now < end, (try? await Task.sleep(for: .milliseconds(50))) != nil else {
         return false
       }
     }

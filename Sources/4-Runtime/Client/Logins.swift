@@ -2,7 +2,7 @@ package import Certificates
 internal import Files
 package import GRPC
 internal import Glibc
-internal import Messages
+package import Messages
 package import Units
 
 /// A user's token for one cluster.
@@ -41,10 +41,10 @@ package struct Logins: Sendable {
     // Avoid the usual JSON error, which would quote a line that contains a token.
     let damaged = CertificateProblem("\(path) is damaged", hint: "delete the file and log in again")
     guard let bytes = Files.readRegular(path, limit: 1 << 20),
-      let items = (try? JSON(parsing: TextFileDecoder.utf8(bytes)))?.elements
+      case .array(let items)? = try? JSON(parsing: TextFileDecoder.utf8(bytes))
     else { throw damaged }
     return try items.map { (item) throws(CertificateProblem) in
-      let addresses = (item["endpoints"]?.elements ?? []).compactMap { Address($0.text ?? "") }
+      let addresses = item.endpoints
       guard !addresses.isEmpty, let token = try? AccessToken(checking: item["token"]?.text ?? "")
       else { throw damaged }
       return Login(addresses: addresses, token: token, authority: item["authority"]?.text)
@@ -106,5 +106,13 @@ package struct Logins: Sendable {
     let lock = try FileSystem.lock(directory)
     defer { FileSystem.unlock(lock) }
     try make().run()
+  }
+}
+
+extension JSON {
+  /// The valid addresses in this object's list `endpoints`.
+  package var endpoints: [Address] {
+    guard case .array(let items)? = self["endpoints"] else { return [] }
+    return items.compactMap { Address($0.text ?? "") }
   }
 }

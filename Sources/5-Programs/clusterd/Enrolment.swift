@@ -42,7 +42,7 @@ struct MachineRecord {
     }
     return MachineRecord(
       name: name, listen: tree["listen"]?.text.flatMap { Address($0) },
-      endpoints: (tree["endpoints"]?.elements ?? []).compactMap { Address($0.text ?? "") },
+      endpoints: tree.endpoints,
       ticket: tree["ticket"]?.text ?? "", request: tree["request"]?.text ?? "")
   }
 }

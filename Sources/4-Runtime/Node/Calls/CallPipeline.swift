@@ -132,9 +132,8 @@ extension Node {
     answersLocally: ((NodeCall) -> Bool)? = nil, _ handler: @escaping (NodeCall) -> Void
   ) {
     pipeline.serve(
-      method, kind, into: &router, answersLocally: answersLocally,
-      checksLargeRequests: checksLargeRequests,
-      isForwardable: isForwardable, handler)
+      method, kind, into: &router, checksLargeRequests: checksLargeRequests,
+      isForwardable: isForwardable, answersLocally: answersLocally, handler)
   }
 
   /// The call counts of each method since this node started, in order of registration. Streams

@@ -46,7 +46,8 @@ extension Node {
   }
 
   private func use(_ keys: NodeKeys) {
-    (accessWork.nodeKeys, tls?.nodeKeys) = (keys, keys)
+    accessWork.nodeKeys = keys
+    tls?.nodeKeys = keys
     let open = peers.inbound.values.map(\.call) + peers.inboundPulses.values
     for call in open {
       if let failure = refusal(ofKeyIn: call) { call.refuse(Status(failure)) }

@@ -2,6 +2,7 @@ internal import Certificates
 internal import Client
 internal import GRPC
 internal import Messages
+internal import NIOPosix
 internal import Units
 
 /// The addresses of the cluster, taken from `--endpoint`, `CARILLON_ENDPOINTS` or the nearest
