@@ -7,7 +7,7 @@ export type { api, CallbackHandler, Child, Context, Duration, Event, Handler };
 export { Jobs, type DeclaredJobOptions, type ScheduleOptions } from "./jobs";
 
 export interface ConnectionOptions {
-  /** The nodes, as HOST:PORT. The default is `CARILLON_ENDPOINTS`. */
+  /** The nodes, as HOST:PORT. The default is `CARILLON_ENDPOINTS`, or else those of the newest saved login. */
   endpoints?: string | readonly string[];
   /** The cluster's CA certificate, as a path or as PEM text. The default is `CARILLON_TLS_AUTHORITY`. */
   authority?: string;
@@ -17,7 +17,7 @@ export interface ConnectionOptions {
   key?: string;
   /** Set this to use TLS with the authorities that Node.js trusts. */
   tls?: boolean;
-  /** The default is `CARILLON_TOKEN`. */
+  /** The default is `CARILLON_TOKEN`, or else the user's saved login for the cluster. */
   token?: string;
   /** A file with the token. It is read for each call, so that the token can be replaced. */
   tokenFile?: string;

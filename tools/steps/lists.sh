@@ -36,9 +36,9 @@ step launchers     ci  test_launchers
 step notices       ci  test_delivery test_sending
 step teams         ci  test_boundaries test_isolation
 step bucket        ci  test_amazon.OneNode
-step py-library    ci  test_session test_values test_masking test_client test_worker test_spellings test_guide
+step py-library    ci  test_session test_values test_masking test_client test_worker test_spellings test_guide test_logins
 step node          ci
-step django        ci  test_backend test_deploys test_types
+step django        ci  test_backend test_deploys test_login test_types
 step conformance   ci  python
 step alarms        ci  test_files
 step containers    ci

@@ -21,8 +21,9 @@ class Keys(unittest.TestCase):
         """Returns the lifetime that each request asks for, if its predecessors fail with `errors`."""
         client = carillon.Client("127.0.0.1:1", idempotency_ttl=default)
         client._nodes = mock.Mock(
-            metadata=tuple, addresses=["a:1"], preferred="a:1", leader_check_time=0
+            metadata=lambda _: (), addresses=["a:1"], preferred="a:1", leader_check_time=0
         )
+        client._nodes.needs_login.return_value = False
         steps = _operations.enqueue(client, "job", **options)
         sent = [next(steps)]
         with mock.patch.object(_calls, "error_of_call", lambda call: call.error):

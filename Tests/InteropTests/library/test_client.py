@@ -111,7 +111,7 @@ class Calls(Case):
         with mock.patch.dict(os.environ, variables, no_proxy="", CARILLON_TOKEN="42"):
             with carillon.Client(self.cluster.addresses) as client:
                 client.ensure_job("idle")
-                self.assertEqual(client._nodes.metadata(), ())
+                self.assertEqual(client._nodes.metadata(mock.Mock()), ())
 
     def test_asyncio(self):
         async def main():

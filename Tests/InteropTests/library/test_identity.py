@@ -252,7 +252,7 @@ class Takeover(LearnedAddress):
                     channel.close = lambda: on_close(close)
             return channel
 
-        def late_metadata():
+        def late_metadata(channel):
             if threading.current_thread().name == thread and any(map(is_ready, channels)):
                 nodes.metadata = metadata
                 self.learned.lead_to(self.stranger.port)
@@ -263,7 +263,7 @@ class Takeover(LearnedAddress):
                         if guard.name == "carillon_guard" and guard._channel in channels:
                             guard.join(30)
                 self.has_happened.set()
-            return metadata()
+            return metadata(channel)
 
         nodes.connect, nodes.metadata = recording_connect, late_metadata
 

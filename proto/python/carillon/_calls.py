@@ -58,7 +58,7 @@ class Caller:
     ) -> None:
         """Creates a client. It connects on the first call.
 
-        `endpoints` lists the nodes as HOST:PORT, and defaults to `CARILLON_ENDPOINTS`.
+        `endpoints` lists the nodes as HOST:PORT, and defaults to `CARILLON_ENDPOINTS` or the newest login's.
         `timeout` is the time for which each call is retried, unless the call has a `call_timeout`.
         `idempotency_ttl` is how long the cluster keeps an `idempotency_key`, unless the call says otherwise.
         """
@@ -85,6 +85,8 @@ def _positive(timeout: Seconds, name: str) -> float:
 
 def trusted_channel(nodes: Nodes, address: str, timeout: float = FIRST_PATIENCE) -> Steps[Any]:
     """Returns a channel for calls. Raises `Unavailable` unless a learned address proves its cluster."""
+    if address in nodes.addresses and nodes.needs_login(address):
+        yield from nodes.find_login(address, timeout)
     channel = nodes.channel(address)
     if address not in nodes.addresses and not nodes.is_proved(channel):
         guard(
@@ -127,7 +129,7 @@ def retried(
         now = time.monotonic()
         is_given = address in nodes.addresses
         try:
-            if is_given:
+            if is_given and not nodes.needs_login(address):
                 channel = nodes.channel(address)
             else:
                 limit = min(patience, start + timeout - now)
@@ -140,7 +142,7 @@ def retried(
                 nodes.stub(channel, method.path),
                 body,
                 min(patience, start + timeout - now),
-                keys + headers + nodes.metadata(),
+                keys + headers + nodes.metadata(channel),
                 now >= nodes.leader_check_time,
             )
             if not is_given and is_lost(channel):

@@ -8,7 +8,7 @@ import re
 import threading
 import time
 import weakref
-from collections.abc import Sequence
+from collections.abc import Generator, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypedDict
 
@@ -18,6 +18,7 @@ from google.protobuf.message import DecodeError
 from . import api
 from ._connection import channel_with_decoy, guard
 from ._errors import Error, Unavailable
+from ._logins import Login, Search, candidates, read_logins
 from ._members import Members, is_address, is_loopback
 from ._watch import Watch
 
@@ -33,7 +34,10 @@ _OPTIONS = [
 
 
 class Credentials(TypedDict, total=False):
-    """All options except `token` are file paths. They default to `clusterctl`'s environment variables."""
+    """All options except `token` are file paths. They default to `clusterctl`'s environment variables.
+
+    Without a token or a certificate, the user's saved login for the cluster is used.
+    """
 
     authority: str | Path | None
     certificate: str | Path | None
@@ -74,6 +78,14 @@ class Nodes:
                 "sending a token to a remote node requires TLS: pass the CA certificate as authority="
             )
         self.members.is_local_only = bool(self._token or self._token_file) and not self._tls
+        self._may_use_login = not (self._token or self._token_file or self._files[2])
+        if self._may_use_login:
+            read_logins()  # Reports a damaged file now.
+        #: Once a login is chosen it stays, so that no other server can downgrade the connection.
+        self._login: Login | None = None
+        #: The channels that verify the login's CA. Only they may carry its token.
+        self._login_channels: weakref.WeakSet[grpc.Channel] = weakref.WeakSet()
+        self._searches: dict[str, Search] = {}
         self._channels: dict[str, grpc.Channel] = {}
         self._proved: weakref.WeakSet[grpc.Channel] = weakref.WeakSet()
         self._stubs: dict[str, tuple[grpc.Channel, Stub]] = {}
@@ -97,7 +109,42 @@ class Nodes:
             self._warned[text] = now
         logger.warning("%s", text)
 
-    def metadata(self) -> tuple[tuple[str, str], ...]:
+    def needs_login(self, address: str) -> bool:
+        """Whether `find_login` must come before the next call to a given address."""
+        return self._may_use_login and not self._login and address not in self._channels
+
+    def find_login(self, address: str, timeout: float) -> Generator[float, Any, None]:
+        """Chooses a saved login if one fits the server. Yields seconds to sleep, or raises `Unavailable`."""
+        with self._lock:
+            if self._is_closed and not self.users:
+                raise ValueError("the client is closed")
+            search = self._searches.get(address)
+            if not (search and search.is_alive()):
+                logins = candidates(address, self._files[0], self.warn)
+                if not logins:
+                    return
+                if _uses_proxy(address):  # Only grpcio can reach the server.
+                    return self._adopt(logins[0] if address in logins[0].addresses else None)
+                search = self._searches[address] = Search(address, logins, self.warn)
+                search.start()
+        deadline = time.monotonic() + timeout
+        while search.is_alive() and time.monotonic() < deadline:
+            yield 0.005
+        if outage := search.outage:
+            raise Unavailable(grpc.StatusCode.UNAVAILABLE, f"cannot reach {address}: {outage}")
+        self._adopt(search.login)
+
+    def _adopt(self, login: Login | None) -> None:
+        with self._lock:
+            if login and not self._login:
+                self._login = login
+                self._channels.clear()
+                self._stubs.clear()
+                self.stop_watching()
+
+    def metadata(self, channel: grpc.Channel) -> tuple[tuple[str, str], ...]:
+        if self._login and channel in self._login_channels:
+            return (("authorization", f"Bearer {self._login.token}"),)
         if self._token_file:
             try:
                 self._token = _checked(Path(self._token_file).read_text()) or self._token
@@ -148,6 +195,11 @@ class Nodes:
             return known[1]
 
     def connect(self, address: str) -> grpc.Channel:
+        if self._login:
+            tls = grpc.ssl_channel_credentials(self._login.trusted.encode())
+            channel = grpc.secure_channel(address, tls, _options(address))
+            self._login_channels.add(channel)
+            return channel
         try:
             self._tls = self._read_tls()
         except OSError:
@@ -211,9 +263,11 @@ def has_endpoints(endpoints: str | Sequence[str] | None) -> bool:
 
 
 def _addresses(endpoints: str | Sequence[str]) -> list[str]:
+    endpoints = endpoints or next((login.addresses for login in read_logins()), "")
     if not endpoints:
         raise ValueError(
-            "no endpoints given: pass addresses such as '127.0.0.1:7601', or set CARILLON_ENDPOINTS"
+            "no endpoints given: pass addresses such as '127.0.0.1:7601', set CARILLON_ENDPOINTS, "
+            "or run 'clusterctl login'"
         )
     parts = endpoints.split(",") if isinstance(endpoints, str) else endpoints
     addresses = list(dict.fromkeys(part.strip() for part in parts))
@@ -223,10 +277,13 @@ def _addresses(endpoints: str | Sequence[str]) -> list[str]:
     return addresses
 
 
+def _uses_proxy(address: str) -> bool:
+    return bool(os.environ.get("grpc_proxy")) and not is_loopback(address)
+
+
 def _options(address: str) -> list[tuple[str, int]]:
     """Keeps grpcio from using `http_proxy` and `https_proxy`, which are meant for the web."""
-    uses_proxy = bool(os.environ.get("grpc_proxy")) and not is_loopback(address)
-    return [*_OPTIONS, ("grpc.enable_http_proxy", int(uses_proxy))]
+    return [*_OPTIONS, ("grpc.enable_http_proxy", int(_uses_proxy(address)))]
 
 
 def _token_of_environment() -> str:

@@ -38,7 +38,7 @@ class Connector(Protocol):
 
     def connect(self, address: str) -> grpc.Channel: ...
 
-    def metadata(self) -> tuple[tuple[str, str], ...]: ...
+    def metadata(self, channel: grpc.Channel) -> tuple[tuple[str, str], ...]: ...
 
 
 @dataclass
@@ -141,7 +141,7 @@ class Watch:
         if not check.channel:
             check.channel, check.needs_proof = nodes.connect(address), is_learned
         check.start_time = time.monotonic()
-        metadata = IDENTIFY if check.needs_proof else nodes.metadata()
+        metadata = IDENTIFY if check.needs_proof else nodes.metadata(check.channel)
         stub: Any = check.channel.unary_unary(
             api.ClusterService.GetEndpoints.path, response_deserializer=api.Endpoints.FromString
         )

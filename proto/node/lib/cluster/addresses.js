@@ -1,4 +1,5 @@
 "use strict";
+const { isIP } = require("node:net");
 
 /** @param {string} text */
 function isAddress(text) {
@@ -12,10 +13,18 @@ const isLoopback = (address) => /^(localhost|127(\.\d+){3}|\[::1\]):/.test(addre
 /** Whether the address leads to the caller's own host. @param {string} address */
 const isLocal = (address) => isLoopback(address) || /^(0\.0\.0\.0|\[::\]):/.test(address);
 
+/** Returns the options with which a socket connects to an address. @param {string} address */
+function targetOf(address) {
+  const [host, port] = [address.replace(/^\[|\]?:\d+$/g, ""), Number(address.split(":").pop())];
+  return { host, port, autoSelectFamily: true, servername: isIP(host) ? undefined : host };
+}
+
 /** @param {string | readonly string[]} endpoints */
-function parseEndpoints(endpoints = process.env.CARILLON_ENDPOINTS ?? "") {
+function parseEndpoints(endpoints) {
   if (endpoints.length === 0) {
-    throw new TypeError('no endpoints given: pass { endpoints: "127.0.0.1:7601" }, or set CARILLON_ENDPOINTS');
+    throw new TypeError(
+      `no endpoints given: pass { endpoints: "127.0.0.1:7601" }, set CARILLON_ENDPOINTS, or run 'clusterctl login'`,
+    );
   }
   const addresses = (typeof endpoints === "string" ? endpoints.split(",") : endpoints).map((one) => one.trim());
   for (const address of addresses) {
@@ -24,4 +33,4 @@ function parseEndpoints(endpoints = process.env.CARILLON_ENDPOINTS ?? "") {
   return [...new Set(addresses)];
 }
 
-module.exports = { isAddress, isLoopback, isLocal, parseEndpoints };
+module.exports = { isAddress, isLoopback, isLocal, parseEndpoints, targetOf };

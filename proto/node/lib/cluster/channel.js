@@ -4,6 +4,7 @@ const net = require("node:net");
 const tls = require("node:tls");
 const { CarillonError } = require("../errors");
 const { describe } = require("../text");
+const { targetOf } = require("./addresses");
 const { errorOf, frame, unframer } = require("./framing");
 
 const WINDOW_BYTES = 4 << 20;
@@ -16,17 +17,17 @@ class Channel {
   #isRetired = false;
   /** Whether the node has proved the cluster's ID on this connection. */
   isProved = false;
+  /** The token of the saved login whose CA this connection verifies. */
+  loginToken = "";
   #socket;
   #session;
 
   /** @param {string} address @param {tls.SecureContext | undefined} secureContext @param {() => void} onClose */
   constructor(address, secureContext, onClose) {
     this.address = address;
-    const [host, port] = [address.replace(/^\[|\]?:\d+$/g, ""), Number(address.split(":").pop())];
-    const target = { host, port, autoSelectFamily: true };
-    const servername = net.isIP(host) ? undefined : host;
+    const target = targetOf(address);
     this.#socket = secureContext
-      ? tls.connect({ ...target, secureContext, servername, ALPNProtocols: ["h2"] })
+      ? tls.connect({ ...target, secureContext, ALPNProtocols: ["h2"] })
       : net.connect(target);
     this.#session = http2.connect(`${secureContext ? "https" : "http"}://${address}`, {
       createConnection: () => this.#socket,

@@ -36,7 +36,7 @@ function readCredentials({
   authority = process.env.CARILLON_TLS_AUTHORITY,
   certificate = process.env.CARILLON_TLS_CERTIFICATE,
   key = process.env.CARILLON_TLS_KEY,
-  tls = Boolean(authority || certificate),
+  tls: wantsTLS,
   // Inside a handler's process, this variable holds the fencing token, which is a number.
   token = process.env.CARILLON_TOKEN?.replace(/^\d+$/, "") ?? "",
   tokenFile,
@@ -44,7 +44,10 @@ function readCredentials({
 }) {
   rejectUnknown(rest);
   if (Boolean(certificate) !== Boolean(key)) throw new TypeError("certificate and key must be given together");
+  const tls = wantsTLS ?? Boolean(authority || certificate);
   return {
+    mayUseLogin: !token && !tokenFile && !certificate && wantsTLS !== false,
+    authority: () => pem(authority),
     hasPlainToken: Boolean(token || tokenFile) && !tls,
     token: renewing(() => checked((tokenFile ? readFileSync(tokenFile, "utf8") : token).trim())),
     secureContext: renewing(() =>

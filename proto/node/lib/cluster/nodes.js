@@ -10,6 +10,7 @@ const { untracked } = require("../unawaited");
 const { isLoopback, parseEndpoints } = require("./addresses");
 const { Channel } = require("./channel");
 const { readCredentials } = require("./credentials");
+const { LoginFinder, readLogins } = require("./logins");
 const { LASTING, Members } = require("./members");
 
 /** A node responds to `GetEndpoints` from memory within this time, however slow its disk is. */
@@ -26,16 +27,20 @@ class Nodes {
   #watched = new Set();
   #isClosed = false;
   #credentials;
+  #logins;
 
   /** @param {ConnectionOptions} options */
   constructor({ endpoints, onWarning, ...credentials }) {
-    const addresses = parseEndpoints(endpoints);
+    const addresses = parseEndpoints(endpoints ?? (process.env.CARILLON_ENDPOINTS || readLogins()[0]?.endpoints) ?? "");
     this.#credentials = readCredentials(credentials);
     if (this.#credentials.hasPlainToken && !addresses.every(isLoopback)) {
       throw new TypeError("sending a token to a remote node requires TLS: pass the CA certificate as 'authority'");
     }
     this.warn = warner(onWarning);
     this.members = new Members(addresses, this.#credentials.hasPlainToken, this.warn);
+    const reconnect = () => this.#channels.forEach((channel) => channel.retire());
+    const { mayUseLogin, authority } = this.#credentials;
+    if (mayUseLogin) this.#logins = new LoginFinder(authority, this.warn, reconnect);
   }
 
   /**
@@ -45,10 +50,13 @@ class Nodes {
    * @param {(message: Buffer) => void} receive
    */
   async open(address, method, receive) {
+    const searching = this.#findLogin(address, { seconds: CHECK_SECONDS });
+    const outage = searching && (await searching);
+    if (outage) throw outage;
     const channel = this.#channel(address);
     const { error } = this.#needsProof(channel) ? await this.#prove(channel, { seconds: CHECK_SECONDS }) : {};
     if (error) throw error;
-    return channel.open(methods[method].path, this.#authorized(), receive);
+    return channel.open(methods[method].path, this.#authorized(channel), receive);
   }
 
   /**
@@ -61,19 +69,38 @@ class Nodes {
    */
   async send(address, method, request, options) {
     options.signal?.throwIfAborted();
-    const channel = this.#channel(address);
     let { seconds } = options;
+    const deadline = now() + seconds;
+    const searching = this.#findLogin(address, options);
+    if (searching) {
+      const error = await searching;
+      if (error) return { error, response: Buffer.alloc(0), leader: "" };
+      seconds = Math.max(deadline - now(), 0.001);
+    }
+    const channel = this.#channel(address);
     if (this.#needsProof(channel)) {
-      const deadline = now() + seconds;
       const failure = await this.#prove(channel, options);
       if (failure.error) return { ...failure, response: Buffer.alloc(0), leader: "" };
       seconds = Math.max(deadline - now(), 0.001);
     }
-    return this.#unary(channel, method, request, { ...options, seconds, metadata: this.#authorized(options.metadata) });
+    const metadata = this.#authorized(channel, options.metadata);
+    return this.#unary(channel, method, request, { ...options, seconds, metadata });
   }
 
-  #authorized(metadata = {}) {
-    const token = this.#credentials.token();
+  /**
+   * Before a new connection to a given address, chooses a saved login if one fits the server.
+   * @param {string} address
+   * @param {TryOptions} options
+   */
+  #findLogin(address, options) {
+    if (this.#isClosed || !this.#logins || this.#logins.chosen) return undefined;
+    const isConnected = [...this.#channels].some((one) => one.address === address && one.isOpen);
+    return isConnected || !this.members.given.includes(address) ? undefined : this.#logins.find(address, options);
+  }
+
+  /** @param {Channel} channel */
+  #authorized(channel, metadata = {}) {
+    const token = channel.loginToken || this.#credentials.token();
     return token ? { ...metadata, authorization: `Bearer ${token}` } : metadata;
   }
 
@@ -137,8 +164,11 @@ class Nodes {
     if (this.#isClosed) throw new Error("the client is closed");
     for (const one of this.members.states.keys()) if (!this.#watched.has(one)) void untracked(() => this.#watch(one));
     for (const one of this.#channels) if (one.address === address && one.hasCapacity) return one;
+    const login = this.#logins?.chosen;
+    const secureContext = login?.secureContext ?? this.#credentials.secureContext();
     /** @type {Channel} */
-    const channel = new Channel(address, this.#credentials.secureContext(), () => this.#channels.delete(channel));
+    const channel = new Channel(address, secureContext, () => this.#channels.delete(channel));
+    channel.loginToken = login?.token ?? "";
     this.#channels.add(channel);
     return channel;
   }

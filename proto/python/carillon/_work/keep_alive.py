@@ -46,7 +46,8 @@ class KeepAlive:
             api.WorkerService.KeepAlive.path, response_deserializer=api.KeepAliveResponse.FromString
         )
         # The padding fills a packet, so that a path that loses large packets does not pass for a slow one.
-        metadata = (*self._nodes.metadata(), ("carillon-padding", secrets.token_hex(1200)))
+        padding = "carillon-padding", secrets.token_hex(1200)
+        metadata = (*self._nodes.metadata(self._channel), padding)
         # grpcio may be unable to start its thread, and the guard may have closed the channel.
         with contextlib.suppress(RuntimeError, ValueError):
             self._call = stub.future(request.SerializeToString(), None, metadata)

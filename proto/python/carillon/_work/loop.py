@@ -189,7 +189,7 @@ class Loop:
             channel = run(trusted_channel(self._nodes, address))
         except Unavailable as unproved:
             return unproved
-        metadata = self._nodes.metadata()
+        metadata = self._nodes.metadata(channel)
         with self._lock:
             hello = self._session.hello(_now()).SerializeToString()
             stream = self._stream = self._stream_type(
