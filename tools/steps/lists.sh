@@ -31,10 +31,11 @@ step failover      ci  leader-kill-mixed all-down
 step python        ci  test_life test_grpc_interop fields.test_fields
 step rest          ci  test_endpoints test_access test_document test_job_files test_secrets
 step console       ci  test_jobs test_access test_pages.Routes test_pages.Pages.test_without_scripts
-step handlers      ci  test_functions test_flows test_launch test_once test_guide
+step handlers      ci  test_functions test_flows test_launch test_once test_guide test_credentials
 step launchers     ci  test_launchers
 step notices       ci  test_delivery test_sending
-step teams         ci  test_boundaries test_isolation
+step teams         ci  test_boundaries test_isolation test_passwords
+step enrolment     ci
 step bucket        ci  test_amazon.OneNode
 step py-library    ci  test_session test_values test_masking test_client test_worker test_spellings test_guide test_logins
 step node          ci

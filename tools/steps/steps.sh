@@ -172,6 +172,7 @@ step_rest() { python_suite rest; }
 step_console() { python_suite console; }
 step_handlers() { python_suite handlers; }
 step_notices() { python_suite notices; }
+step_enrolment() { python_suite enrolment; }
 step_teams() { python_suite teams; }
 step_bucket() { python_suite bucket; }
 step_alarms() { python_suite monitoring; }

@@ -36,3 +36,18 @@ for name, tests in [
     for test, fields in tests.items():
         case = Tested(f"InteropTests/teams/{test}")
         CASES.setdefault(name, {}).update(dict.fromkeys(fields.split(), case))
+
+ENROLS = "test_tickets.py:test_a_ticket_works_for_one_key_and_is_no_token"
+BINDS = "test_tickets.py:test_name_and_labels_belong_to_the_credential"
+REPLACES = "test_tickets.py:test_nodes_get_the_keys_and_a_replaced_or_removed_one_stays_out"
+POOLS = "test_tickets.py:test_a_pool_adds_general_workers_that_cannot_claim_a_host"
+LOGS_IN = "test_closed.py:test_a_worker_that_an_admin_starts_enrols_and_needs_the_login_only_once"
+for name, prefix, test, fields in [
+    ("Enrol", "", ENROLS, "ticket public_key hosts"),
+    ("CreateToken", "token.machine.", BINDS, "kind=WORKER name labels ticket"),
+    ("CreateToken", "token.machine.", REPLACES, "kind=NODE replaces_live_member"),
+    ("CreateToken", "token.machine.", POOLS, "kind=POOL"),
+    ("CreateToken", "token.machine.", LOGS_IN, "host"),
+]:
+    case = Tested(f"InteropTests/enrolment/{test}")
+    CASES.setdefault(name, {}).update({prefix + field: case for field in fields.split()})
