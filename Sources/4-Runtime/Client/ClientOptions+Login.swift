@@ -21,10 +21,10 @@ extension ClientOptions {
       // A user who passes a certificate wants to authenticate with it, but a token would take precedence.
       guard credentials.current.own == nil, token == nil else { return }
       let keys = credentials.current.authorities.map(\.keyHash)
-      // The second kind was saved before its cluster had TLS, or before its CA was replaced.
+      // The second kind was saved before its cluster had TLS.
       token =
         (ranked.first { $0.authorities.contains { keys.contains($0.keyHash) } }
-        ?? ranked.first { $0.covers(addresses) && !addresses.contains(where: \.isLoopback) })?.token
+        ?? ranked.first { $0.authority == nil && $0.covers(addresses) })?.token
       return
     }
     guard let login = await Self.login(among: ranked, at: addresses, on: loop) else { return }
