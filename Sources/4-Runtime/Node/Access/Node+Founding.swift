@@ -21,7 +21,7 @@ extension NodeOptions {
   }
 }
 
-/// Closes a new cluster. Its founder serves no client and admits no member until then.
+/// Closes a new or restored cluster. Its founder serves no client and admits no member until then.
 extension Node {
   /// The longest lifetime that a token can have.
   private static let founderTokenLifetime = TimeSpan.hours(24 * 3_660)
@@ -32,12 +32,13 @@ extension Node {
       machineVersion.follows(.enrolment)
     else { return }
     accessWork.isClosing = true
-    guard !access.isOn else { return endFounding() }
+    let own = options.tls?.ownHosts == nil ? nil : tls?.current.own
+    guard !access.isOn || access.holder(of: .token(hash)) == nil else { return endFounding() }
     var command = Command(
       CommandHeader(.enableAccess, principal: BuiltInPrincipal.owner(options.name)),
       body: EnableAccessRequest(secretHash: hash.bytes, lifetime: Node.founderTokenLifetime)
         .encoded())
-    if options.tls?.ownHosts != nil, access.nodeKeys.isEmpty, let own = tls?.current.own {
+    if let own, access.nodeKeys[options.name] != own.keyHash {
       command = Command(
         CommandHeader(.enrol, principal: BuiltInPrincipal.owner(options.name)),
         body: EnrolCommand(founder: options.name, key: own.keyHash).encoded())

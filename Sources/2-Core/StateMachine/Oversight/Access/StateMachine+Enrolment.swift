@@ -51,11 +51,12 @@ extension StateMachine {
       (token.issued, token.end) = (time, .distantFuture)
       token.machine?.ticket = false
     } else {
-      // Only the first node of a cluster needs no ticket.
-      guard access.nodeKeys.isEmpty else { return .success([]) }
+      // The first node of a new or restored cluster needs no ticket.
+      guard access.token(.key(request.key)) == nil else { return .success([]) }
+      let member = members.last { $0.name == request.founder }
       token = TokenRecord(
         id: entry.nextID(), principal: "node-" + request.founder, credential: .key(request.key),
-        issued: members.first?.since ?? time, end: .distantFuture)
+        issued: member?.since ?? time, end: .distantFuture)
       token.machine = Machine(kind: .node, name: request.founder)
     }
     var change = AccessChange(access)
