@@ -64,10 +64,12 @@ public struct BackupRestore: Sendable {
     var target = try onDisk { () throws(StorageError) in try DataDirectory(emptyAt: directory) }
     let staged = try onDisk { () throws(StorageError) in try target.stage() }
     do throws(RecoveryFailure) {
-      let continuation = try fill(staged, report, member, clock, progress)
-      let origin = Origin(
+      let (continuation, hadOwnCA) = try fill(staged, report, member, clock, progress)
+      var origin = Origin(
         cause: "restore", cluster: report.cluster, last: last, continuation: continuation,
         done: clock, note: note, more: [("backup", backup), ("taken_time", "\(report.taken)")])
+      // A backup has no private keys, so the node creates a new CA at its first start.
+      if hadOwnCA { origin.more.append(("authority", "own")) }
       _ = try onDisk { () throws(StorageError) in
         try target.commit(staged, as: continuation.identity, origin: origin.text)
       }
@@ -81,7 +83,7 @@ public struct BackupRestore: Sendable {
   private func fill(
     _ staged: StagedDirectory, _ report: BackupReport, _ member: MemberAddress, _ clock: Instant,
     _ progress: RecoveryProgress
-  ) throws(RecoveryFailure) -> Continuation {
+  ) throws(RecoveryFailure) -> (Continuation, hadOwnCA: Bool) {
     let manifest = try Backups.unpack(backup, into: staged.stateDirectory) { done in
       progress(report.size + done, 2 * report.size)
     }
@@ -94,12 +96,13 @@ public struct BackupRestore: Sendable {
       after: manifest.position, term: manifest.position.term,
       highestNode: StoredState.highestNode(machine.allMembers, members, report.node), clock: clock,
       wanted: index)
+    let hadOwnCA = !machine.access.nodeKeys.isEmpty
     try continuation.write(
       machine, store,
       RecoveryRecord(
         cause: .restore, from: report.cluster, last: manifest.position, done: clock, note: note,
         member: member, holds: holds), log: staged.logDirectory, logSize)
-    return continuation
+    return (continuation, hadOwnCA)
   }
 }
 

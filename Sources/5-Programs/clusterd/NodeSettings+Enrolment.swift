@@ -16,7 +16,16 @@ extension NodeSettings {
   /// running as it did.
   static func usesMachineDirectory(_ options: NodeOptions, hasTicket: Bool) -> Bool {
     hasTicket || MachineDirectory(data: options.dataDirectory).has(.record)
-      || !options.isInsecure && StartCheck(options).isEmpty
+      || !options.isInsecure && StartCheck(options).isEmpty || needsNewAuthority(options)
+  }
+
+  /// Whether the data is a restored backup of a cluster with its own CA, and the node has no other.
+  private static func needsNewAuthority(_ options: NodeOptions) -> Bool {
+    guard options.tls == nil || options.tls?.ownHosts != nil,
+      !MachineDirectory(data: options.dataDirectory).has(.record),
+      let origin = HostFiles.contents(options.dataDirectory + "/origin", limit: 64 << 10)
+    else { return false }
+    return (try? JSON(parsing: origin))?["authority"]?.text == "own"
   }
 
   /// Uses the files in the machine's directory, unless the settings name others.
@@ -57,6 +66,9 @@ extension NodeSettings {
       return try await enrolment.redeemPastedTicket(as: record)
     }
     if options.founds, check.isEmpty { return try await found(in: directory, record) }
+    if NodeSettings.needsNewAuthority(options) {
+      return try await found(in: directory, record, isRestored: true)
+    }
     guard !enrolment.addresses.isEmpty else { return }
     guard options.tls?.ownHosts != nil else {
       try HostFiles.makeDirectories(options.dataDirectory)
@@ -95,7 +107,7 @@ extension NodeSettings {
         .configuration,
         "\(directory.path) belongs to a closed cluster: remove --insecure, or move it away")
     }
-    if options.tls?.ownHosts != nil {
+    if options.tls?.ownHosts != nil, !isRestored {
       // The other nodes cannot listen before they have enrolled, so one that does has a cluster.
       let others = options.join.filter { $0 != options.listen && $0 != options.advertise }
       guard await !others.isAnyListening(on: MultiThreadedEventLoopGroup.singleton.any()) else {
@@ -112,12 +124,13 @@ extension NodeSettings {
     var generator = SystemRandomNumberGenerator()
     let token = AccessToken(using: &generator)
     try directory.write(token.hash.bytes, to: .founding)
-    if options.keyFile == directory.path(of: .secretKeys), !directory.has(.secretKeys) {
+    if !isRestored, options.keyFile == directory.path(of: .secretKeys), !directory.has(.secretKeys)
+    {
       try directory.write(KeyFile.newLine(), to: .secretKeys)
     }
     if options.tls?.ownHosts != nil { try directory.createAuthority(at: HostFiles.wallClock()) }
-    try directory.write(record.encoded, to: .record)
     try directory.write(Bytes((token.secret + "\n").utf8), to: .adminToken)
+    try directory.write(record.encoded, to: .record)
     guard savesLogin, let file = options.tls?.files.authority else { return }
     do {
       guard let logins = Logins.ofUser else { throw CertificateProblem("HOME is not set") }

@@ -116,6 +116,31 @@ class Closed(Case):
         self.assertNotIn("INSECURE", self.found().ctl("status"))
 
 
+class Restoring(Case):
+    def test_a_restored_cluster_is_closed_and_grows_with_or_without_the_old_keys(self):
+        cluster = self.found(1, "--workers", 1)
+        node = cluster.nodes["n1"]
+        self.ctl("secret", "set", "password", stdin="made-up")
+        self.ctl("job", "create", "a", "--secret", "password=P", "--command", 'test "$P" = made-up')
+        self.ctl("snapshot", "save", "backup")
+        node.stop()
+        old = node.data / "pki"
+        for kept in "*", "secret.key":
+            with self.subTest(kept):
+                node.data = self.folder / f"restored-{len(kept)}"
+                place = "--data", node.data, "--name", "n1", "--address", node.address
+                self.ctl("snapshot", "restore", "backup", *place)
+                (node.data / "pki").mkdir()
+                for file in old.glob(kept):
+                    shutil.copy(file, node.data / "pki")
+                cluster.start().ctl("release", "--yes")
+                self.ctl("run", "a", "--wait")
+                with self.assertRaisesRegex(Refused, "UNAUTHENTICATED"):
+                    API(node.address)("ListJobs")
+                self.voter(f"second-{len(kept)}", "n2").kill()
+                node.kill()
+
+
 class Logins(Case):
     def test_a_login_belongs_to_its_cluster_and_not_to_an_address(self):
         cluster = self.found(2)

@@ -85,7 +85,8 @@ extension StateMachine {
     }
   }
 
-  private var memberNames: [String] { members.filter { !$0.isGone && !$0.isAnnounced }.map(\.name) }
+  /// Announced nodes count, because the record of a restored node looks like theirs.
+  private var memberNames: [String] { members.filter { !$0.isGone }.map(\.name) }
 }
 
 extension TokenRecord {
