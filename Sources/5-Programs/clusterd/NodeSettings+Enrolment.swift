@@ -100,8 +100,9 @@ extension NodeSettings {
     return try await enrolment.enrolWithLogin(token, as: record)
   }
 
-  private mutating func found(in directory: MachineDirectory, _ record: MachineRecord) async throws
-  {
+  private mutating func found(
+    in directory: MachineDirectory, _ record: MachineRecord, isRestored: Bool = false
+  ) async throws {
     guard !options.isInsecure || !directory.has(.record) else {
       throw UsageFailure(
         .configuration,
