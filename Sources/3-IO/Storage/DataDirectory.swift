@@ -16,6 +16,7 @@ public import Units
 ///     staged/          StagedDirectory: the output of a restore or a recovery
 ///     origin           the source of restored or recovered data, for operators
 ///     before-recovery-N/   the data that a recovery replaced
+///     pki/                 the node's certificate and keys, which outlast the other files
 public struct DataDirectory: ~Copyable {
   public let path: String
   public internal(set) var identity: NodeIdentity
@@ -105,7 +106,7 @@ public struct DataDirectory: ~Copyable {
       }
     }
     let own = [
-      "LOCK", "identity.tmp", "lost+found", "reserve", "members", "members.tmp",
+      "LOCK", "identity.tmp", "lost+found", "reserve", "members", "members.tmp", "pki",
     ]
     let others = try System.list(path).filter { !own.contains($0) }
     if others.contains("log") || others.contains("state") {

@@ -9,6 +9,9 @@ from nodes import BIN, HOST, Cluster, eventually, free_port
 
 
 class Case(unittest.TestCase):
+    #: A command that runs the programs of joining machines.
+    prefix = ()
+
     def found(self, size=1, *flags, **options):
         self.cluster = self.enterContext(Cluster(size, *flags, secure=True, **options)).start()
         self.ctl, self.folder = self.cluster.ctl, self.cluster.directory
@@ -35,7 +38,7 @@ class Case(unittest.TestCase):
         home.mkdir(exist_ok=True)
         first, rest = command.split("\n", 1)
         first = first.replace(" <<", f" {shlex.join(map(str, flags))} <<")
-        (home / "join").write_text(f"exec {BIN}/{first}\n{rest}")
+        (home / "join").write_text(f"exec {shlex.join(self.prefix)} {BIN}/{first}\n{rest}")
         return self.cluster.spawn(name, "sh", home / "join", environment={"HOME": str(home)})
 
     def data(self, machine):

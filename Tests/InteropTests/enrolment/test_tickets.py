@@ -190,8 +190,12 @@ class Renewal(Case):
         cluster = self.cluster = self.enterContext(Cluster(3, secure=True))
         clock = cluster.directory / "clock"
         clock.write_text("+0")
+        # libfaketime hides the arguments of the first program that loads it, hence the second `env`.
+        library = glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")[0]
+        self.prefix = "env", f"LD_PRELOAD={library}", "env"
+        for node in cluster.nodes.values():
+            node.prefix = self.prefix
         cluster.environment |= {
-            "LD_PRELOAD": glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")[0],
             "FAKETIME_TIMESTAMP_FILE": str(clock),
             "FAKETIME_CACHE_DURATION": "1",
             "FAKETIME_DONT_FAKE_MONOTONIC": "1",
