@@ -97,7 +97,10 @@ final class EnrolmentService {
     guard machine.ticket else { return call.respond(response, at: node.appliedPosition) }
     if machine.kind == .node { try checkReplacement(by: machine) }
     let body = EnrolCommand(ticket: ticket, key: key.hash).encoded()
-    node.submit(Command(node.header(.enrol, for: call), body: body), for: call) { answer in
+    // The caller has no role yet, so the leader acts for it.
+    var header = CommandHeader(.enrol, principal: BuiltInPrincipal.node(node.options.name))
+    header.origin = call.requester.origin
+    node.submit(Command(header, body: body), for: call) { answer in
       guard case .success = answer.result else { return call.finish(answer) }
       call.respond(response, at: answer.position)
     }
