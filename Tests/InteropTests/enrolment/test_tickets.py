@@ -164,7 +164,12 @@ class Nodes(Case):
         self.assertEqual(self.members()["n3"]["address"], new.address)
 
         self.ctl("member", "remove", "n3", "--yes")
-        eventually("its key is revoked", lambda: "node-n3" not in self.ctl("access", "tokens"))
+
+        def enrolled():
+            tokens = self.objects("access", "tokens")
+            return sorted(one["principal"] for one in tokens if "key=" in one.get("subject", ""))
+
+        eventually("its key is revoked", lambda: enrolled() == ["node-n1", "node-n2"])
 
     def test_a_node_that_was_down_accepts_a_leader_that_was_enrolled_meanwhile(self):
         cluster = self.found(3)
