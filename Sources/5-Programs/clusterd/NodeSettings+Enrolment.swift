@@ -71,7 +71,7 @@ extension NodeSettings {
     }
     guard !enrolment.addresses.isEmpty else { return }
     guard options.tls?.ownHosts != nil else {
-      try HostFiles.makeDirectories(options.dataDirectory)
+      try HostFiles.makeDirectories(Daemon.absolute(options.dataDirectory))
       return try directory.write(record.encoded, to: .record)
     }
     let isEnrolled = directory.has(.record) && !directory.has(.founding)
@@ -121,7 +121,7 @@ extension NodeSettings {
       }
       options.join = []
     }
-    try HostFiles.makeDirectories(options.dataDirectory)
+    try HostFiles.makeDirectories(Daemon.absolute(options.dataDirectory))
     var generator = SystemRandomNumberGenerator()
     let token = AccessToken(using: &generator)
     try directory.write(token.hash.bytes, to: .founding)
