@@ -99,7 +99,7 @@ class Workers(Case):
         original = self.worker("db1", "db1")
         shutil.copytree(self.data("db1") / "pki", self.folder / "copy/pki")
         start = "worker", "--endpoint", self.cluster.endpoints, "--data", "copy"
-        copy = self.cluster.spawn("copy", BIN / "clusterd", *start, "--worker-boot-id", "other")
+        copy = self.cluster.spawn("copy", BIN / "clusterd", *start)
         copy.wait_for("another machine is connected as 'db1'")
         alert = "claims to be the worker 'db1'"
         eventually("doctor fails", lambda: alert in self.ctl("doctor", statuses=None), 90)

@@ -47,11 +47,11 @@ final class MachineBinding {
     let label = machine.labels.first { $0.key == "host" }?.value
     let host = label ?? (machine.host.isEmpty ? machine.name : machine.host)
     if label == nil { bound.host = host }
-    let boot = hello.capabilities?.bootId ?? ""
+    // Workers that an admin has started on one machine may share a name, but not a credential.
     let others = node.readMachine { $0.workers(onHost: host) } ?? []
     let isCopy = others.contains {
-      $0.name == machine.name && $0.capabilities.bootId != boot && node.isConnected($0.id)
-        && !$0.capabilities.bootId.isEmpty
+      $0.name == machine.name && node.isConnected($0.id)
+        && (label != nil || $0.principal == call.requester.principal.name)
     }
     guard isCopy else { return bound }
     let now = node.wallClock
