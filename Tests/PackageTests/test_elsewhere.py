@@ -30,8 +30,10 @@ class Quickstart(unittest.TestCase):
         self.assertEqual(self.machine.sh("find /home/alice/.local -type f"), "")
 
     def test_without_namespaces_it_runs_its_job_and_says_what_is_unprotected(self):
-        restricted = "systemd-run --wait --pipe --quiet --property=RestrictNamespaces=yes"
-        said = self.machine.sh(f"{restricted} {AS_USER} carillon-quickstart")
+        restricted = (
+            "systemd-run -p Type=oneshot -p RestrictNamespaces=yes -p StandardOutput=file:/srv/out"
+        )
+        said = self.machine.sh(f"{restricted} {AS_USER} carillon-quickstart; cat out")
         self.assertRegex(said, r"(?s)can read the cluster's keys.*9 × on-vm-created COMPLETED")
 
     @unittest.skipUnless(ALL, "--all")

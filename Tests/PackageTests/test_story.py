@@ -275,6 +275,24 @@ class Story(unittest.TestCase):
         self.await_work()
         self.admin("clusterctl cluster check --full --timeout 2m")
 
+    def restore_with_the_recovery_key(self):
+        old = self.nodes["n1"]
+        self.admin(f"printf {PASSWORD} | clusterctl secret set db/password")
+        self.admin("clusterctl snapshot save tuesday.carillon")
+        key = old.sh("cat /var/lib/carillon/pki/secret.key")
+        for name in "n1", "n2", "n3":
+            self.nodes.pop(name).power_off()
+        self.workstation = machine = self.boot("n1")
+        shutil.copyfile(old.root / "srv/tuesday.carillon", machine.root / "srv/monday.carillon")
+        *restore, start = manual("With the package", "operate/restoring.md")[0].splitlines()
+        self.admin("\n".join(restore))
+        self.admin(f"""sudo -u carillon sh -c 'umask 077; cd /var/lib/carillon; mkdir pki
+            cat >pki/secret.key' <<<'{key.strip()}'; {start}""")
+        self.join("n2", "n3")
+        self.admin(f"""clusterctl release --yes; clusterctl job create reads --on n3 \
+              --secret db/password=P --command 'test "$P" = {PASSWORD}'
+            clusterctl run reads --wait --timeout 2m""")
+
     def test_five_machines_a_replacement_and_three_years(self):
         self.layers = with_faked_clock()
         self.workstation, *_ = [self.boot(name) for name in ("n1", "n2", "n3", "db1", "db2")]
@@ -290,6 +308,7 @@ class Story(unittest.TestCase):
         self.check_promise("growing to five")
         self.upgrade(deb_of_version("9"))
         self.recover(self.join)
+        self.restore_with_the_recovery_key()
 
     def test_a_cluster_that_begins_with_the_previous_release(self):
         self.layers = with_previous_release()
