@@ -230,8 +230,8 @@ class Story(unittest.TestCase):
             machine.sh("systemctl try-restart carillon carillon-worker")
         self.await_voters(3)
         for host in "db1", "db2", "n3":
-            self.admin(f"""clusterctl job create on-{host} --on {host} --secret db/password=P \
-                  --command 'test "$P" = {PASSWORD}' --timeout 1m
+            self.admin(f"""clusterctl --timeout 1m job create on-{host} --on {host} \
+                  --secret db/password=P --command 'test "$P" = {PASSWORD}'
                 clusterctl run on-{host} --wait --timeout 2m""")
 
     def recover(self, join):

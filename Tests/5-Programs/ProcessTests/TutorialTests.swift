@@ -7,7 +7,7 @@ extension ProcessTests {
     @Test func commandsOfThePageSucceed() async throws {
       let directory = try TemporaryDirectory()
       let parts = try await ManualPage("start/tutorial").run(
-        in: directory.path, ports: 3, within: .seconds(90))
+        in: directory.path, ports: 3, within: .seconds(90), isSecure: true)
       try #require(parts.count == 8)
       #expect(parts[0].contains(/n1 .* leader/))
       #expect(parts[1].contains("at 02:30 every day, Europe/Berlin"))
