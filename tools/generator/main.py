@@ -25,6 +25,7 @@ OWNED = (
     "Sources/0-System/CMessages/generated",
     "Sources/0-System/CMessages/include",
     "Sources/4-Runtime/Console/Generated",
+    "Sources/2-Core/Masking/Generated",
     "Sources/3-IO/Functions/Generated",
     "Sources/1-Values/Messages/Generated",
     "Sources/2-Core/StateMachine/Oversight/Access/Generated",

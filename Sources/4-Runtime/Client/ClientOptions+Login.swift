@@ -85,11 +85,23 @@ extension [Address] {
     return true
   }
 
+  /// Tries the next address when one has failed or is slow, so that a healthy cluster gets one connection.
   private func first<Value: Sendable>(
-    on loop: any EventLoop, _ attempt: (Address) -> EventLoopFuture<Value>
+    on loop: any EventLoop, _ attempt: @escaping @Sendable (Address) -> EventLoopFuture<Value>
   ) async -> Value? {
     let winner = loop.makePromise(of: Value?.self)
-    let all = map { attempt($0).map { winner.succeed($0) } }
+    var turn = loop.makeSucceededVoidFuture()
+    var all: [EventLoopFuture<Void>] = []
+    for address in self {
+      let next = loop.makePromise(of: Void.self)
+      winner.futureResult.whenComplete { _ in next.fail(CancellationError()) }
+      all.append(
+        turn.flatMap {
+          loop.scheduleTask(in: .milliseconds(250)) { next.succeed() }
+          return attempt(address).map { winner.succeed($0) }.recover { _ in next.succeed() }
+        })
+      turn = next.futureResult
+    }
     EventLoopFuture.whenAllComplete(all, on: loop).whenComplete { _ in winner.succeed(nil) }
     return try? await winner.futureResult.get()
   }

@@ -116,6 +116,11 @@ struct Enrolment {
       ticket: ticket.secret, publicKey: try directory.publicKey(for: ticket.hash), hosts: hosts)
     let answer: EnrolResponse = try await call(
       Methods.AccessService.enrol, request, try Self.options(trusting: file))
+    if let name = answer.machine?.name, !record.name.isEmpty, name != record.name {
+      throw UsageFailure(
+        .configuration,
+        "this ticket is for '\(name)': repeat the command on this machine with that name")
+    }
     var record = record
     (record.name, record.ticket) = (answer.machine?.name ?? record.name, ticket.hash.description)
     record.endpoints = addresses
