@@ -18,7 +18,9 @@ echo 'UsePAM no' >/etc/ssh/sshd_config.d/tests.conf
 printf 'StrictHostKeyChecking no\\nLogLevel error\\n' >/etc/ssh/ssh_config.d/tests.conf
 runuser -u ann -- sh -ec 'cd ~ann; mkdir .ssh; ssh-keygen -q -t ed25519 -N "" -f .ssh/id_ed25519
   cp .ssh/*.pub .ssh/authorized_keys'
-chmod 1777 /srv; printf 'APT::Get::Assume-Yes "true";' >/etc/apt/apt.conf.d/yes"""
+# systemd would reset the mode of /srv at every boot.
+chmod 1777 /srv; ln -s /dev/null /etc/tmpfiles.d/home.conf
+printf 'APT::Get::Assume-Yes "true";' >/etc/apt/apt.conf.d/yes"""
 
 
 @functools.cache
