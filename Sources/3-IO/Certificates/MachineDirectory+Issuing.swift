@@ -26,7 +26,7 @@ extension PrivateKey {
 extension MachineDirectory {
   private static let lifetime = TimeSpan.hours(24 * 90)
 
-  /// Whether less than two thirds of a machine certificate's lifetime remain. More than the whole lifetime
+  /// Whether less than two thirds of a certificate's lifetime remain. More than the whole lifetime
   /// remains if a clock was ahead when it was issued.
   public static func isDue(_ certificate: ParsedCertificate, at now: Instant) -> Bool {
     let left = certificate.end - now

@@ -3,7 +3,7 @@ public import Units
 /// Limits of a server; the defaults are those of the public API.
 public struct ServerOptions: Sendable {
   public var security = ServerSecurity.plaintext
-  /// Whether a server with TLS also accepts plaintext from clients on this host. They never count as nodes.
+  /// Whether a server with TLS also accepts plaintext from local clients, but not from nodes.
   public var acceptsLocalPlaintext = false
   /// The maximum number of running calls per connection, announced in the first SETTINGS. A call
   /// that the client has cancelled counts until its handler has stopped.

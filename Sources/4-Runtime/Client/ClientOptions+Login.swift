@@ -6,7 +6,7 @@ internal import SystemClock
 package import Units
 
 extension ClientOptions {
-  /// Adds the token and the CA of the saved login for the cluster at these addresses, if there is one. The
+  /// Adds the token and the CA of the saved login, if any, for the cluster at these addresses. The
   /// connections then use TLS, so the token reaches only a server that has proved that CA.
   package mutating func useSavedLogin(
     for addresses: [Address], in logins: Logins? = .ofUser, on loop: any EventLoop

@@ -10,7 +10,7 @@ package struct Login: Hashable, Sendable {
   /// The addresses that the user gave, followed by those of the members.
   package var addresses: [Address]
   package var token: AccessToken
-  /// The file with the cluster's CA certificate, or nil if the cluster does not use TLS. The login belongs
+  /// The file with the cluster's CA certificate, or nil if it does not use TLS. The login belongs
   /// to that CA, whatever the addresses.
   package var authority: String?
 

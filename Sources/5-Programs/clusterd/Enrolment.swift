@@ -65,7 +65,7 @@ struct Enrolment {
     guard let ticket = pasted.token, let file = pasted.authority else {
       throw UsageFailure(
         .configuration,
-        "standard input lacks the ticket or the CA certificate: paste all the lines that join-command printed"
+        "standard input lacks the ticket or the CA: paste all the lines that join-command printed"
       )
     }
     guard try MachineRecord.read(directory)?.ticket != ticket.hash.description else { return }

@@ -25,7 +25,7 @@ import Units
     ]
     #expect(Methods.all.filter { $0.role == .backup }.map(\.name) == ["SaveSnapshot"])
     for method in Methods.all where method.path.hasPrefix("/carillon.v1.") {
-      let isOpen = [Method.getSignInOptions, Method.exchangeToken].contains(method)
+      let isOpen = [Method.getSignInOptions, Method.exchangeToken, Method.enrol].contains(method)
       let code = try await cluster.call(0, method, Empty()).code
       #expect((code == .unauthenticated) != isOpen, "\(method.name)")
       for who in ["viewer", "publisher", "worker", "runner", "backup", "narrow"] {

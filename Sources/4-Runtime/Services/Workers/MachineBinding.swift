@@ -31,7 +31,7 @@ final class MachineBinding {
     if let label = own.first(where: { $0.key != "ephemeral" }) {
       let key = label.key.withoutNUL.prefix(bytes: 64)
       throw refusal(
-        "the credential of '\(machine.name)' does not give it this label '\(key)': remove it, or \(remedy)"
+        "the credential of '\(machine.name)' lacks this label '\(key)': remove it, or \(remedy)"
       )
     }
     var bound = hello

@@ -1,7 +1,7 @@
 public import Messages
 public import Units
 
-/// Gives a machine's public key its credential. `Services` proposes it for a ticket, and a founder for itself.
+/// Records a machine's public key. `Services` proposes it for a ticket, and a founder for itself.
 public struct EnrolCommand: Hashable, Sendable {
   /// The hash of the ticket, or nil for the founder.
   public var ticket: ContentHash?
@@ -55,7 +55,7 @@ extension AccessTable {
     return keys
   }
 
-  /// Returns the machine that the ticket enrols. Its `ticket` is false if this key has already redeemed it.
+  /// Returns the machine that the ticket enrols. Its `ticket` is false if this key has redeemed it.
   public func machine(redeeming ticket: ContentHash, for key: ContentHash, at time: Instant)
     throws(Refusal) -> Machine
   {

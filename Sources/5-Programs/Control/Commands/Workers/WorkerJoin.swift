@@ -126,7 +126,7 @@ struct WorkerJoin: ClusterCommand {
     line.isGeneral = general || team != nil || known?.takesAnyJob == true
     guard !line.isTicket || days == nil && !fixedExpiry else {
       throw Problem(
-        "--days and --fixed-expiry have no effect, because the host gets a certificate that renews itself",
+        "--days and --fixed-expiry have no effect, because the host's certificate renews itself",
         hint: "remove them; 'clusterctl access revoke \(line.principal)' ends the host's access",
         status: .usage)
     }
