@@ -248,7 +248,9 @@ class Story(unittest.TestCase):
         for name in "n3", "n4", "n5":
             self.nodes.pop(name).power_off()
         for machine in self.nodes.values():
-            machine.sh("sudo systemctl stop carillon")
+            # Without a leader, a node cannot report its attempts, and waits for its whole drain time.
+            machine.sh("""systemctl stop --no-block carillon; systemctl kill -s KILL carillon || true
+                systemctl stop carillon""")
         self.nodes["n1"].sh(recover)
         if join == self.join_by_hand:
             self.nodes["n2"].sh(start_empty)
