@@ -85,7 +85,7 @@ extension [Address] {
     return true
   }
 
-  /// Tries the next address when one has failed or is slow, so that a healthy cluster gets one connection.
+  /// Tries the next address when one has failed or is slow. A healthy cluster gets one connection.
   private func first<Value: Sendable>(
     on loop: any EventLoop, _ attempt: @escaping @Sendable (Address) -> EventLoopFuture<Value>
   ) async -> Value? {
