@@ -588,7 +588,7 @@ CONSOLE: list[Case] = [
     ("AccessService.SignIn", "FIELD_INVALID", {"secret_hash": Text("x" * 32)}),
     ("AccessService.SignOut", "FIELD_INVALID", {}),
     # This cluster has no CA of its own.
-    ("AccessService.Enrol", "FIELD_INVALID", {"ticket": "t-~"}),
+    ("AccessService.Enrol", "FIELD_INVALID / UNIMPLEMENTED", {"ticket": "t-~"}),
     ("AccessService.CreateBinding", "", {"binding": {"principal": "lead-~", "role": "APPROVER"}}),
     ("AccessService.CreateBinding", "", {"binding": {"principal": "desk-~", "role": "RUNNER"}}),
     ("AccessService.CreateBinding", "FIELD_INVALID", {"binding": {

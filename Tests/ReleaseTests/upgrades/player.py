@@ -29,6 +29,8 @@ UNKEYED = {
     "MaintenanceService.Compact",
 }
 MALFORMED = b"\x0a\xff"
+# The previous release lacks these.
+NEW_METHODS = {"AccessService.Enrol"}
 
 
 class Call(NamedTuple):
@@ -217,7 +219,8 @@ class Player:
             if self.stopped.wait(self.pause):
                 return
             answer = self.send(method, MALFORMED)
-            if not fits(answer, "MESSAGE_MALFORMED"):
+            before = " / UNIMPLEMENTED" if method in NEW_METHODS else ""
+            if not fits(answer, self.allowed(f"MESSAGE_MALFORMED{before}")):
                 self.journal.problems.append(f"{method} with a malformed request returned {answer}")
 
 
