@@ -118,7 +118,7 @@ class Package(Case):
         cluster.ctl("cert", "init", pki, "--node=n1=127.0.0.1", "--client", "ci")
         token = cluster.ctl("access", "grant", "w", "worker", "-o", "name")
         cluster.ctl("access", "grant", "ci", "admin", "--certificate", pki / "ci")
-        cluster.ctl("access", "enable")
+        cluster.ctl("access", "enable", "--no-login")
         self.check(self.node("worker.mjs"), 1, "UNAUTHENTICATED")
         self.node("worker.mjs", CARILLON_TOKEN=token)
         files = {f"CARILLON_TLS_{x.upper()}": pki / f"ci/{x}.pem" for x in ("certificate", "key")}
