@@ -95,7 +95,7 @@ class Contract(unittest.TestCase):
 
     def test_another_worker_stops_the_attempt_before_its_retry(self):
         first = self.worker("first")
-        flags = "--with=pin=right", "--secret=key=KEY"
+        flags = "--with=pin=right", "--secret=key=KEY", "--on-lost=repeat"
         run = self.start("taken", '[ "$3" != 1 ] || sleep 600', *flags)
         calls = self.folder.parent / run
         first.wait_until("the command starts", lambda: calls.exists() and calls.read_text())
