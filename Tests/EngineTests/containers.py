@@ -9,6 +9,16 @@ from engines import IMAGE, output, run, until
 
 EXAMPLE = "/usr/share/carillon/examples/datacenter"
 LOCKED_DOWN = ["--read-only", "--cap-drop=ALL", "--security-opt=no-new-privileges"]
+# A job that prints its user ID, and the readable files with a token or a key. It plants one, so that it can fail.
+SEARCH_FOR_KEYS = """
+    printf 'cl_%033d' 0 > /tmp/planted
+    files=$(find /etc/carillon /var/lib/carillon /root /tmp -type f 2>/dev/null || true)
+    # Some directories can be entered, but not listed.
+    known=$(echo /var/lib/carillon/pki/ca/key.pem /var/lib/carillon/pki/worker.token \\
+      /var/lib/carillon/data/pki/recovery.key /var/lib/carillon/home/.config/carillon/logins.json)
+    pattern='cl_[a-z0-9]{30}|clr_[0-9a-f]{64}|PRIVATE[ ]KEY'
+    echo "$(id -u) found:" $(grep -slaE "$pattern" $files $known /proc/[0-9]*/environ /proc/[0-9]*/cmdline)
+"""
 
 
 class Container:

@@ -5,7 +5,7 @@ import shutil
 import threading
 from concurrent.futures import ThreadPoolExecutor
 
-from containers import EXAMPLE, Cluster, DockerTest
+from containers import EXAMPLE, SEARCH_FOR_KEYS, Cluster, DockerTest
 from engines import BOX, IMAGE, new_directory, output, run, until
 
 NODES = ["n1", "n2", "n3"]
@@ -27,10 +27,6 @@ class Compose(DockerTest):
     def compose(self, *arguments, **options):
         return run("docker", "compose", *arguments, cwd=self.directory, **options)
 
-    def configure(self, **variables):
-        with (self.directory / ".env").open("a") as file:
-            file.writelines(f"CARILLON_{name}={value}\n" for name, value in variables.items())
-
     def up(self):
         self.compose("up", "--build", "--wait")
         self.compose("cp", "n1:/etc/carillon/tls/authority.pem", ".")
@@ -50,21 +46,36 @@ class Compose(DockerTest):
     def foundings(self):
         return self.compose("logs").stdout.count("founded a new cluster")
 
+    def test_no_job_can_read_a_token_or_a_key(self):
+        self.up()
+        self.assertEqual(self.cluster.run_command(SEARCH_FOR_KEYS), "7600 found: /tmp/planted\n")
+        key = self.compose("exec", "n1", "cat", "/var/lib/carillon/data/pki/recovery.key").stdout
+        self.assertRegex(key, r"clr_[0-9a-f]{64}")
+
+        self.cluster.control("secret", "set", "word", input="sesame-1234")
+        self.cluster.control("leader", "transfer", "n3")
+        self.cluster.control("access", "revoke", "container-workers")
+        self.compose("exec", "n1", "sh", "-c", "rm ~/.config/carillon/logins.json")
+        self.compose("up", "token")
+        self.compose("restart", "--no-deps", "worker")
+        self.cluster.run_command('test "$WORD" = sesame-1234', "--secret", "word=WORD")
+        self.compose("exec", "n1", "clusterctl", "access", "tokens")
+
     def test_a_failover_does_not_disturb_a_running_job(self):
         run("docker", "rmi", "carillon:local")
         self.compose("create")
         self.up()
-        self.assertEqual(self.cluster.names("worker"), NODES)
+        self.assertEqual(len(self.cluster.names("worker")), 2)
         self.compose("exec", "n1", "clusterctl", "module", "apply", EXAMPLE)
         for port in 7681, 7682, 7683:
             run("curl", "--fail", "--cacert", self.authority, f"https://localhost:{port}/")
 
         self.cluster.control("leader", "transfer", "n3")
         self.through("localhost:7601").run_command("true")
-        job = self.cluster.start("echo begun; sleep 15", "--on", "n2")
+        job = self.cluster.start("echo begun; sleep 15")
         self.cluster.await_log(job, "begun")
         self.compose("kill", "n3")
-        self.cluster.run_command("true", "--on", "n1")
+        self.cluster.run_command("true")
         self.assertEqual(self.cluster.outcomes(job), ["COMPLETED"])
 
         authority = self.authority.read_text()
@@ -77,15 +88,7 @@ class Compose(DockerTest):
         )
 
     def test_an_update_loses_no_write_and_interrupts_no_job(self):
-        self.configure(NODE_SLOTS=0)
         self.up()
-        token = self.cluster.control("access", "grant", "workers", "worker", "-o", "name").stdout
-        self.configure(WORKER_REPLICAS=2, WORKER_TOKEN=token.strip())
-        self.compose("up", "--wait")
-        seen = self.cluster.run_command("ls /etc/carillon/tls /var/lib/carillon")
-        self.assertCountEqual(
-            [word for word in seen.split() if ":" not in word], ["authority.pem", "home", "worker"]
-        )
         old_workers = self.cluster.names("worker")
         self.cluster.control("job", "create", "load", "--command", "true", "--retries", "0")
 

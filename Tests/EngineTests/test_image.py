@@ -3,14 +3,14 @@
 import re
 import shutil
 
-from containers import EXAMPLE, LOCKED_DOWN, Container, DockerTest, inside
+from containers import EXAMPLE, LOCKED_DOWN, SEARCH_FOR_KEYS, Container, DockerTest, inside
 from engines import ADDRESS, BOX, IMAGE, new_directory, run, until
 from playwright.sync_api import expect, sync_playwright
 
 
 class SingleNode(DockerTest):
     def start(self, volume, *options):
-        options = [f"--volume={volume}:/var/lib/carillon", *options]
+        options = ["--user=root", f"--volume={volume}:/var/lib/carillon", *options]
         return Container(self, "single-node", options=options).await_health()
 
     def anonymous_status(self, node, path="/api/v1/jobs"):
@@ -36,6 +36,26 @@ class SingleNode(DockerTest):
             page.goto("https://localhost:7680/jobs")
             expect(page.get_by_role("link", name="sync-inventory").first).to_be_visible()
 
+    def test_no_job_can_read_a_token_or_a_key(self):
+        volume = self.new_volume()
+        # Without root, the container has no second user for jobs.
+        node = Container(self, "single-node", options=[f"--volume={volume}:/var/lib/carillon"])
+        waiting = inside(node.await_health()).start("true")
+        until("the hint appears", lambda: "Add --user root" in node.log)
+        until("the job waits", lambda: "waiting" in inside(node).execution(waiting))
+        run("docker", "stop", node.name)
+
+        cluster = inside(self.start(volume))
+        self.assertEqual(cluster.outcomes(waiting), ["COMPLETED"])
+        self.assertEqual(cluster.run_command(SEARCH_FOR_KEYS), "7601 found: /tmp/planted\n")
+
+    def test_a_stopping_container_lets_its_job_finish(self):
+        node = self.start(self.new_volume())
+        job = inside(node).start("echo begun; sleep 5")
+        inside(node).await_log(job, "begun")
+        run("docker", "restart", "--time=60", node.name)
+        self.assertEqual(inside(node.await_health()).outcomes(job), ["COMPLETED"])
+
     def test_the_first_answer_on_the_network_is_a_refusal(self):
         node = Container(self, "single-node", options=LOCKED_DOWN)
         first = until("the console answers", lambda: self.anonymous_status(node).strip("0"))
@@ -58,7 +78,7 @@ class SingleNode(DockerTest):
 
     def test_a_new_container_keeps_the_data_and_closes_an_open_cluster(self):
         volume = self.new_volume()
-        node = self.start(volume)
+        node = self.start(volume, "--env=CARILLON_INSECURE=true")
         inside(node).control("secret", "set", "kept", input="value")
         inside(node).control("access", "disable")
         self.assertEqual(self.anonymous_status(node), "200")
@@ -72,7 +92,7 @@ class SingleNode(DockerTest):
 
     def test_a_lost_login_is_replaced_at_the_next_start(self):
         node = self.start(self.new_volume())
-        node.exec("sh", "-c", "rm ~/.config/carillon/logins.json")
+        node.exec("sh", "-c", "rm ~carillon/.config/carillon/logins.json")
         run("docker", "restart", node.name)
         self.assertIn("ticket=", inside(node.await_health()).control("console").stdout)
 

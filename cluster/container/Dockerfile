@@ -27,12 +27,15 @@ COPY --from=kubectl /bin/kubectl /usr/local/bin/kubectl
 # Extra packages for handlers. The example module needs Python, and notifications over TLS need CA certificates.
 ARG PACKAGES="python3 ca-certificates"
 
-# The user has a fixed UID, because volumes outlive images and Kubernetes can only check numeric IDs.
+# The users have fixed UIDs, because volumes outlive images and Kubernetes can only check numeric IDs.
+# The second user runs the jobs of a single node.
 # The launchers and carillon-probe need curl and ssh. carillon-exec explains the copy of env.
 # Slim images omit documentation, but the licenses of the bundled libraries must stay with the programs.
 RUN set -eu; \
     groupadd --gid 7600 carillon; \
     useradd --uid 7600 --gid 7600 --home-dir /var/lib/carillon/home --shell /usr/sbin/nologin carillon; \
+    groupadd --gid 7601 carillon-jobs; \
+    useradd --uid 7601 --gid 7601 --home-dir /var/lib/carillon/jobs --shell /usr/sbin/nologin carillon-jobs; \
     apt-get update; \
     DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends \
       tini curl openssh-client ${PACKAGES}; \

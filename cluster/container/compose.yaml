@@ -1,4 +1,4 @@
-# Three nodes with TLS on one machine (docs/operate/containers.md):
+# Three nodes and two workers with TLS on one machine (docs/operate/containers.md):
 #
 #   tools/package --out cluster/container/dist
 #   docker compose --file cluster/container/compose.yaml up --build --wait
@@ -8,10 +8,8 @@
 #
 # These variables can be set in a file named .env next to this one:
 #
-#   CARILLON_NODE_SLOTS       The number of jobs that each node runs at once (default: 4).
-#   CARILLON_WORKER_REPLICAS  The number of worker containers (default: 0).
+#   CARILLON_WORKER_REPLICAS  The number of worker containers, which run four jobs each (default: 2).
 #   CARILLON_WORKER_DRAIN     The seconds for which a stopping worker may finish its jobs (default: 600).
-#   CARILLON_WORKER_TOKEN     The workers' token, from 'clusterctl access grant workers worker -o name'.
 #   CARILLON_INSECURE         If true, a new cluster has no access control, and metrics need no token.
 name: carillon
 
@@ -22,8 +20,8 @@ x-node: &node
     certificates:
       condition: service_completed_successfully
   restart: unless-stopped
-  # Allows 300 s for running jobs, 10 s for open calls, and 8 s for the worker to report results.
-  stop_grace_period: 330s
+  # Allows 10 s for open calls, after the node has handed over its leadership.
+  stop_grace_period: 40s
   read_only: true
   tmpfs: ["/tmp:exec"]
   cap_drop: [ALL]
@@ -35,19 +33,17 @@ x-environment: &environment
   CARILLON_LISTEN: 0.0.0.0:7600
   CARILLON_METRICS: 0.0.0.0:7690
   CARILLON_CONSOLE_HOSTS: localhost
-  CARILLON_WORKERS: ${CARILLON_NODE_SLOTS:-4}
-  # A container cannot hide the node's keys from jobs, so the node would otherwise run none. If your jobs must not
-  # see those keys, set CARILLON_NODE_SLOTS to 0, and use the workers.
-  CARILLON_WORKER_ISOLATION: none
   CARILLON_INSECURE: ${CARILLON_INSECURE:-false}
   CARILLON_TLS_DIRECTORY: /etc/carillon/tls
   CARILLON_KEY_FILE: /etc/carillon/tls/secret.key
+  CARILLON_KEY_FILE_OPTIONAL: "true"
   # Used by clusterctl inside the container.
   CARILLON_TLS_AUTHORITY: /etc/carillon/tls/authority.pem
 
 services:
   # Creates missing certificates and renews those that expire soon. Each node receives only its own TLS key.
-  # All nodes share the encryption key for secrets. The workers receive only the CA's certificate.
+  # The workers receive only the CA's certificate. The nodes of an open cluster do not share a key for secrets by
+  # themselves, so they get one here.
   certificates:
     image: carillon:local
     build: .
@@ -57,11 +53,13 @@ services:
     entrypoint: [sh, -ec]
     command:
       - |
+        [ -d /pki/ca ] || [ -s /pki/secret.key ] || [ "${CARILLON_INSECURE:-}" != true ] ||
+          clusterctl secret key new /pki/secret.key
         clusterctl cert init /pki --node n1=n1 --node n2=n2 --node n3=n3
         clusterctl cert renew /pki
-        [ -s /pki/secret.key ] || clusterctl secret key new /pki/secret.key
         for node in n1 n2 n3; do
-          install -o carillon -g carillon -m 0400 /pki/$$node/*.pem /pki/secret.key /tls/$$node/
+          install -o carillon -g carillon -m 0400 /pki/$$node/*.pem /tls/$$node/
+          [ ! -s /pki/secret.key ] || install -o carillon -g carillon -m 0400 /pki/secret.key /tls/$$node/
           chmod 0444 /tls/$$node/authority.pem
         done
         install -m 0444 /pki/authority.pem /tls/worker/
@@ -107,19 +105,46 @@ services:
     ports: ["127.0.0.1:7603:7600", "127.0.0.1:7683:7683", "127.0.0.1:7693:7690"]
     volumes: ["n3:/var/lib/carillon", "n3-tls:/etc/carillon/tls:ro"]
 
-  # Jobs in these containers cannot reach the nodes' keys and data. A replaced worker leaves no absent host.
+  # Creates the workers' token with the login of n1, unless they have a valid one.
+  token:
+    <<: *node
+    depends_on:
+      n1: {condition: service_healthy}
+    restart: "no"
+    user: "0:0"
+    cap_add: [SETGID, SETUID]
+    entrypoint: [carillon-worker-token, /etc/carillon/worker/token]
+    healthcheck:
+      disable: true
+    environment:
+      CARILLON_ENDPOINTS: n1:7600,n2:7600,n3:7600
+      CARILLON_TLS_AUTHORITY: /etc/carillon/tls/authority.pem
+    volumes: ["n1:/var/lib/carillon", "worker-tls:/etc/carillon/tls:ro", "worker-token:/etc/carillon/worker"]
+
+  # Only these containers run jobs, which therefore cannot reach the nodes' keys and data. Root reads the token, and
+  # then becomes the image's user for good. A replaced worker leaves no absent host.
   worker:
     <<: *node
+    depends_on:
+      token: {condition: service_completed_successfully}
+    user: "0:0"
+    cap_add: [SETGID, SETUID]
+    entrypoint:
+      - sh
+      - -ec
+      - token=$$(cat /etc/carillon/worker/token); CARILLON_TOKEN=$$token exec carillon-as carillon carillon-entrypoint "$$@"
+      - sh
+    healthcheck:
+      test: [CMD, carillon-as, carillon, carillon-probe, /readyz]
     command: [worker, --drain, "${CARILLON_WORKER_DRAIN:-600}"]
     # A duration is the sum of its parts. The worker needs 8 s after the drain to report results.
     stop_grace_period: ${CARILLON_WORKER_DRAIN:-600}s15s
     deploy:
-      replicas: ${CARILLON_WORKER_REPLICAS:-0}
+      replicas: ${CARILLON_WORKER_REPLICAS:-2}
     environment:
       CARILLON_ENDPOINTS: n1:7600,n2:7600,n3:7600
       CARILLON_TLS_AUTHORITY: /etc/carillon/tls/authority.pem
-      CARILLON_TOKEN: ${CARILLON_WORKER_TOKEN:-}
-    volumes: ["worker-tls:/etc/carillon/tls:ro"]
+    volumes: ["worker-tls:/etc/carillon/tls:ro", "worker-token:/etc/carillon/worker:ro"]
 
 volumes:
   pki:
@@ -130,3 +155,4 @@ volumes:
   n2-tls:
   n3-tls:
   worker-tls:
+  worker-token:

@@ -34,6 +34,13 @@ class ComposeTests(unittest.TestCase):
             variables = COMPOSE["services"][name]["environment"]
             self.assertEqual(variables["CARILLON_INSECURE"], "${CARILLON_INSECURE:-false}")
 
+    def test_no_container_that_runs_jobs_has_a_volume_of_a_node(self):
+        for name in "n1", "n2", "n3":
+            variables = COMPOSE["services"][name]["environment"]
+            self.assertFalse([key for key in variables if key.startswith("CARILLON_WORKER")])
+        volumes = [each.split(":")[0] for each in COMPOSE["services"]["worker"]["volumes"]]
+        self.assertEqual(volumes, ["worker-tls", "worker-token"])
+
     def test_the_founder_and_the_workers_know_every_node(self):
         nodes = [COMPOSE["services"][name]["environment"] for name in ("n1", "n2", "n3")]
         addresses = ",".join(node["CARILLON_ADVERTISE"] for node in nodes)

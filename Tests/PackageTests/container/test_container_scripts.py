@@ -57,6 +57,19 @@ class ScriptTests(unittest.TestCase):
                 done = self.run_script("carillon-entrypoint", *arguments, **variables)
                 self.assertEqual((done.stdout.splitlines(), done.returncode), (starts, status))
 
+    def test_a_key_file_is_left_out_only_if_it_is_optional_and_missing(self):
+        self.stand_in("clusterd", "env | grep KEY_FILE")
+        missing = str(self.folder / "missing")
+        for path, optional, is_used in [
+            (__file__, "true", True),
+            (missing, "true", False),
+            (missing, "", True),
+        ]:
+            with self.subTest(path=path, optional=optional):
+                variables = {"CARILLON_KEY_FILE": path, "CARILLON_KEY_FILE_OPTIONAL": optional}
+                done = self.run_script("carillon-entrypoint", **variables)
+                self.assertEqual(done.stdout, f"CARILLON_KEY_FILE={path}\n" if is_used else "")
+
     def test_a_worker_gets_defaults_only_for_what_the_user_has_not_set(self):
         self.stand_in("clusterd", 'echo "$*"')
         data, label = " --data /var/lib/carillon/worker", " --label ephemeral=true"
