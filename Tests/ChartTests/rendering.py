@@ -52,7 +52,6 @@ def find(objects, kind, name=None):
 def pods(objects):
     """Maps each component to its pod template."""
     specs = [each.get("spec", {}) for each in objects]
-    specs = [spec["jobTemplate"]["spec"] if "jobTemplate" in spec else spec for spec in specs]
     templates = [spec["template"] for spec in specs if "template" in spec]
     return {each["metadata"]["labels"]["app.kubernetes.io/component"]: each for each in templates}
 
@@ -65,3 +64,8 @@ def container(objects, component):
 def variables(objects, component):
     entries = container(objects, component)["env"]
     return {each["name"]: each.get("value", each.get("valueFrom")) for each in entries}
+
+
+def volume(objects, component, name):
+    """Returns None if the component's pods have no such volume."""
+    return {each["name"]: each for each in pods(objects)[component]["spec"]["volumes"]}.get(name)

@@ -17,6 +17,7 @@ from rendering import (
     pods,
     render,
     variables,
+    volume,
 )
 
 # The oldest and the newest release whose schemas kubernetes-validate has.
@@ -75,7 +76,6 @@ def everything(text):
             "serviceMonitor": {"enabled": True, "labels": {"note": text}},
         },
         "networkPolicy": {"clients": [{"namespaceSelector": {"matchLabels": {"note": text}}}]},
-        "backup": {"enabled": True, "schedule": text, "storage": {"className": "slow"}},
     }
 
 
@@ -83,12 +83,11 @@ VARIANTS = {
     "defaults": {},
     "everything": everything("plain"),
     "restore": {**everything("plain"), "restore": {"enabled": True}},
-    "recover": {"recover": {"enabled": True, "node": 2}, "backup": {"enabled": True}},
+    "recover": {"recover": {"enabled": True, "node": 2}},
     "smallest": {
         "nodes": {"replicas": 1, "antiAffinity": "none"},
         "tls": {"source": "secret", "secretName": "1234"},
         "secretKey": {"secretName": "true"},
-        "backup": {"enabled": True, "existingClaim": "null"},
         "access": {"enabled": False},
         "pods": {"createNamespace": False, "namespace": "42"},
         "networkPolicy": {"enabled": False},
@@ -129,9 +128,10 @@ class EveryVariantTests(unittest.TestCase):
                 self.assertIs(each["securityContext"]["allowPrivilegeEscalation"], False, where)
                 self.assertEqual(each["securityContext"]["capabilities"], {"drop": ["ALL"]})
 
-    def test_the_nodes_leave_access_control_to_the_admin_pod(self):
-        self.assertEqual(variables(render(), "node")["CARILLON_INSECURE"], "true")
-        self.assertEqual(variables(render(), "admin")["ACCESS_CONTROL"], "true")
+    def test_the_nodes_are_insecure_only_on_request(self):
+        for variant, values in VARIANTS.items():
+            expected = "true" if variant == "smallest" else None
+            self.assertEqual(variables(render(values), "node").get("CARILLON_INSECURE"), expected)
 
     def test_a_tag_may_be_a_number(self):
         for tag in 0, 2, 20270105, "1.10":
@@ -177,7 +177,6 @@ class EveryVariantTests(unittest.TestCase):
             }
 
         self.assertFalse(names(first) & names(second))
-        self.assertLessEqual(len(find(second, "CronJob")["metadata"]["name"]), 52)
         self.assertLessEqual(len(find(second, "Namespace")["metadata"]["name"]), 63)
         selector = find(first, "Service", "carillon")["spec"]["selector"]
         self.assertFalse(selector.items() <= pods(second)["node"]["metadata"]["labels"].items())
@@ -257,19 +256,62 @@ class OptionTests(unittest.TestCase):
         pattern = re.search(r'job=~"(.*?)"', alarms)[1]
         self.assertTrue(re.fullmatch(pattern, endpoint["relabelings"][0]["replacement"]))
 
+    def test_the_nodes_and_the_monitor_get_the_same_token_for_metrics(self):
+        for access, own, expected, is_generated in [
+            (True, "", "carillon-metrics-token", True),
+            (True, "mine", "mine", False),
+            (False, "mine", "mine", False),
+            (False, "", None, False),
+        ]:
+            metrics = {"tokenSecret": own, "serviceMonitor": {"enabled": True}}
+            objects = render({"access": {"enabled": access}, "metrics": metrics})
+            (endpoint,) = find(objects, "ServiceMonitor")["spec"]["endpoints"]
+            mounted = volume(objects, "node", "metrics-token")
+            sent = endpoint.get("authorization")
+            with self.subTest(access=access, own=own):
+                self.assertEqual(mounted and mounted["secret"]["secretName"], expected)
+                self.assertEqual(sent and sent["credentials"]["name"], expected)
+                generates = "GENERATE_METRICS_TOKEN" in variables(objects, "admin")
+                self.assertEqual(generates, is_generated)
+
+    def test_the_key_of_an_earlier_release_is_optional_and_a_named_key_is_required(self):
+        for source, named, directory, secret in [
+            ("generated", "", "keys", "carillon-key"),
+            ("certManager", "", "keys", "carillon-key"),
+            ("secret", "", "tls", None),
+            ("secret", "mine", "keys", "mine"),
+        ]:
+            objects = render({"tls": {"source": source}, "secretKey": {"secretName": named}})
+            found, mounted = variables(objects, "node"), volume(objects, "node", "key")
+            with self.subTest(source=source, named=named):
+                path = f"/etc/carillon/{directory}/secret.key"
+                self.assertEqual(found["CARILLON_KEY_FILE"], path)
+                self.assertEqual("CARILLON_KEY_FILE_OPTIONAL" in found, not named)
+                self.assertEqual(mounted and mounted["secret"]["secretName"], secret)
+                if mounted:
+                    self.assertIs(mounted["secret"]["optional"], not named)
+
+    def test_the_backup_values_of_the_previous_release_are_accepted(self):
+        backup = {"enabled": True, "schedule": "15 3 * * *", "keep": 14, "existingClaim": ""}
+        self.assertEqual(render({"backup": backup}), render())
+
+    def test_the_admin_pod_can_enter_only_the_nodes(self):
+        rules = find(render(), "Role", "carillon-admin")["rules"]
+        (rule,) = [each for each in rules if "pods/exec" in each["resources"]]
+        self.assertEqual(rule["resourceNames"], [f"carillon-{number}" for number in range(7)])
+
     def test_the_admin_pod_leaves_a_token_of_the_user_alone(self):
         objects = render(VARIANTS["everything"])
         reference = variables(objects, "worker")["CARILLON_TOKEN"]["secretKeyRef"]
         self.assertEqual(reference, {"name": "own", "key": "token"})
-        self.assertEqual(variables(objects, "admin")["TOKEN_HOLDERS"], "pod-worker backup")
+        self.assertEqual(variables(objects, "admin")["TOKEN_HOLDERS"], "pod-worker")
 
-    def test_a_recovery_stops_the_nodes_and_the_backups(self):
+    def test_a_recovery_stops_the_nodes(self):
         for task, claim in (("restore", "data-carillon-0"), ("recover", "data-carillon-2")):
             objects = render(VARIANTS[task])
             self.assertEqual(find(objects, "StatefulSet")["spec"]["replicas"], 0)
-            self.assertIs(find(objects, "CronJob")["spec"]["suspend"], True)
-            volume = pods(objects)[task]["spec"]["volumes"][0]
-            self.assertEqual(volume["persistentVolumeClaim"]["claimName"], claim)
+            data = volume(objects, task, "data")
+            self.assertEqual(data["persistentVolumeClaim"]["claimName"], claim)
 
     def test_the_examples_of_the_manual_are_accepted(self):
         page = (REPOSITORY / "docs/operate/kubernetes.md").read_text()

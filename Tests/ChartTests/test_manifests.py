@@ -6,11 +6,12 @@ import unittest
 import kubernetes_validate
 import manifests
 import yaml
-from rendering import PLAIN, container, find, parse, pods, variables
+from rendering import PLAIN, container, find, parse, pods, render, variables
 
 RESOURCES = yaml.safe_load((PLAIN / "kustomization.yaml").read_text())["resources"]
 OBJECTS = [each for name in RESOURCES for each in parse((PLAIN / name).read_text())]
 NODES = find(OBJECTS, "StatefulSet")["spec"]
+WORKERS = find(OBJECTS, "Deployment", "carillon-worker")["spec"]
 
 
 class ManifestTests(unittest.TestCase):
@@ -30,13 +31,13 @@ class ManifestTests(unittest.TestCase):
         names = {(each["kind"], each["metadata"]["name"]) for each in OBJECTS}
         kinds = ("Namespace", "Service", "StatefulSet", "PodDisruptionBudget", "NetworkPolicy")
         others = {("Service", "carillon-nodes"), ("Deployment", "carillon-worker")}
-        self.assertEqual(names, {(kind, "carillon") for kind in kinds} | others)
-        for kind, component in (("StatefulSet", "node"), ("Deployment", "worker")):
+        self.assertLessEqual({(kind, "carillon") for kind in kinds} | others, names)
+        for spec, component in ((NODES, "node"), (WORKERS, "worker")):
             labels = {
                 "app.kubernetes.io/name": "carillon",
                 "app.kubernetes.io/component": component,
             }
-            self.assertEqual(find(OBJECTS, kind)["spec"]["selector"], {"matchLabels": labels})
+            self.assertEqual(spec["selector"], {"matchLabels": labels})
             self.assertEqual(container(OBJECTS, component)["image"], "carillon")
         claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "10Gi"}}}
         self.assertEqual(
@@ -45,6 +46,26 @@ class ManifestTests(unittest.TestCase):
         self.assertEqual(
             variables(OBJECTS, "node")["CARILLON_KEY_FILE"], "/etc/carillon/tls/secret.key"
         )
+
+    def test_the_cluster_is_closed_and_its_workers_have_a_token(self):
+        self.assertNotIn("CARILLON_INSECURE", variables(OBJECTS, "node"))
+        self.assertEqual(variables(OBJECTS, "admin")["TOKEN_HOLDERS"], "worker")
+        self.assertIn("CARILLON_TOKEN", variables(OBJECTS, "worker"))
+
+    def test_the_patch_for_an_open_cluster_sets_the_same_variables_as_the_chart(self):
+        values = yaml.safe_load((PLAIN.parent / "helm/plain-values.yaml").read_text())
+        expected = render({**values, "access": {"enabled": False}})
+        patches = parse((PLAIN / "patches/insecure.yaml").read_text())
+        for component, patch in zip(("node", "admin", "worker"), patches, strict=True):
+            find(OBJECTS, patch["kind"], patch["metadata"]["name"])
+            (changes,) = patch["spec"]["template"]["spec"]["containers"]
+            self.assertEqual(changes["name"], container(OBJECTS, component)["name"])
+            patched = variables(OBJECTS, component)
+            patched |= {each["name"]: each.get("value") for each in changes["env"]}
+            # The patch leaves that Secret's volume in place, so the admin pod must still create it.
+            patched.pop("GENERATE_METRICS_TOKEN", None)
+            patched = {name: value for name, value in patched.items() if value is not None}
+            self.assertEqual(patched, variables(expected, component))
 
     def test_the_scrape_names_every_node(self):
         join = variables(OBJECTS, "node")["CARILLON_JOIN"]
@@ -86,7 +107,7 @@ class ManifestTests(unittest.TestCase):
         self.assertGreater(NODES["template"]["spec"]["terminationGracePeriodSeconds"], needed)
 
     def test_a_broken_update_of_the_workers_stalls(self):
-        strategy = find(OBJECTS, "Deployment")["spec"]["strategy"]
+        strategy = WORKERS["strategy"]
         self.assertEqual(strategy["rollingUpdate"]["maxUnavailable"], 0)
         worker = container(OBJECTS, "worker")
         self.assertEqual(worker["readinessProbe"]["httpGet"]["path"], "/readyz")

@@ -101,7 +101,7 @@ class Installation:
         """Deletes both namespaces, without waiting for jobs to finish or nodes to hand over."""
         for namespace in (self.namespace, self.jobs_namespace):
             delete = ["kubectl", "--namespace", namespace, "delete", "--wait=false"]
-            engines.run(*delete, "statefulsets,deployments,cronjobs,jobs", "--all")
+            engines.run(*delete, "statefulsets,deployments,jobs", "--all")
             engines.run(*delete, "pods", "--all", "--grace-period=1")
         both = [self.namespace, self.jobs_namespace]
         engines.run("kubectl", "delete", "namespace", *both, "--ignore-not-found")

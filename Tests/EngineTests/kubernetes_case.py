@@ -53,8 +53,6 @@ class Gate:
 
 class KubernetesCase(unittest.TestCase):
     cluster: Installation
-    # The text of the page's `alias clusterctl` that this installation uses.
-    alias = "deploy/carillon-admin -- clusterctl'"
 
     def follow(self, commands, seconds=900):
         """Runs commands of the page in the cluster's namespace and directory."""
@@ -66,7 +64,7 @@ class KubernetesCase(unittest.TestCase):
             engines.run("kubectl", *context, env={"KUBECONFIG": config})
         if not (directory / "cluster").exists():
             (directory / "cluster").symlink_to(engines.REPOSITORY / "cluster")
-        alias = re.search(r"alias .*", block(self.alias))[0]
+        alias = re.search(r"alias .*", block("alias clusterctl"))[0]
         script = "\n".join(["shopt -s expand_aliases", alias, block("change() "), commands])
         variables = {"KUBECONFIG": config, "HOME": directory}
         try:

@@ -101,9 +101,11 @@ class RunningReleaseTests(KubernetesCase):
             ("pod-worker", own, "create pods", "no"),
             ("pod-worker", own, "create pods --subresource exec", "no"),
             ("pod-worker", own, "get secret/carillon-tls", "no"),
-            ("admin", own, "get secret/carillon-key", "yes"),
-            ("admin", own, "update secret/carillon-key", "no"),
-            ("admin", own, "delete secret/carillon-key", "no"),
+            ("admin", own, "get secret/carillon-ca", "yes"),
+            ("admin", own, "update secret/carillon-ca", "no"),
+            ("admin", own, "delete secret/carillon-ca", "no"),
+            ("admin", own, "create pods/carillon-0 --subresource exec", "yes"),
+            ("admin", own, "create pods/another --subresource exec", "no"),
             ("admin", own, "get secret/metrics", "no"),
         ]:
             user = f"system:serviceaccount:{own}:carillon-{account}"
@@ -176,7 +178,7 @@ class SecretTests(KubernetesCase):
         self.cluster.install(wait)
 
     def secrets(self):
-        names = ("key", "ca", "tls", "admin-token", "worker-token")
+        names = ("ca", "tls", "admin-token", "worker-token", "metrics-token")
         return {name: self.cluster.secret(f"carillon-{name}") for name in names}
 
     def test_the_secrets_outlive_upgrades_rollbacks_and_an_uninstallation(self):
@@ -199,13 +201,6 @@ class SecretTests(KubernetesCase):
         self.cluster.connect()
         self.assertEqual((self.secrets(), self.cluster_id()), (before, cluster))
         self.run_job("reads-secret")
-
-        self.cluster.kubectl("delete", "secret", "carillon-key")
-        self.restart_admin()
-        self.wait_for_admin_log("carillon-key is missing from an existing installation")
-        self.assertEqual(
-            self.cluster.kubectl("get", "secret/carillon-key", check=False).returncode, 1
-        )
 
     def test_tokens_are_replaced_and_certificates_are_renewed(self):
         self.install("chart-renewal")
@@ -243,23 +238,38 @@ class SecretTests(KubernetesCase):
 
         self.cluster.set_secret("carillon-admin-token", {"token": "mistyped"})
         self.restart_admin()
-        self.wait_for_admin_log("has no valid token")
-        self.follow(block("access-reset"))
+        self.wait_for_admin_log("replaced the Secret carillon-admin-token")
         self.wait_for_admin_log("ready")
         self.assertIn("you are admin", self.follow("clusterctl access whoami"))
 
-    def test_a_backup_and_two_secrets_are_enough_to_begin_again(self):
+    def test_a_new_cluster_is_closed_and_its_backup_and_recovery_key_are_enough_to_begin_again(
+        self,
+    ):
         self.install("chart-again")
+        self.assertEqual(
+            self.cluster.control("job", "list", anonymous=True, check=False).returncode, 77
+        )
+        (pod,) = self.cluster.pods("node")
+        get = ["curl", "--silent", "--fail", f"http://{pod['status']['podIP']}:7690/metrics"]
+        self.assertEqual(engines.run(*get, check=False).returncode, 22)
+        header = f"Authorization: Bearer {self.secrets()['metrics-token']['token']}"
+        self.assertIn("carillon_ready 1", engines.output(*get, "--header", "@-", input=header))
+
         self.create_job_with_secret()
-        self.cluster.control("snapshot", "save", self.cluster.directory / "monday.carillon")
-        self.follow(block("> carillon-secrets.yaml"))
+        self.follow(block("> recovery.key") + block("backup save"))
         self.cluster.delete()
 
-        self.cluster.create_namespace()
-        self.follow("kubectl create -f carillon-secrets.yaml")
         self.cluster.install()
         # A single node has no other claims to delete.
-        self.follow(re.sub("kubectl delete pvc .*", "", block("restore.enabled=true")))
+        restore = re.sub("kubectl delete pvc .*", "", block("restore.enabled=true"))
+        stop, wait, upload, unpack, *rest = restore.splitlines()
+        self.follow("\n".join([stop, wait, upload]))
+        # This is the key of the empty cluster that the second installation has created.
+        wrong = "kubectl exec job/carillon-restore -- cat /var/lib/carillon/data/pki/recovery.key"
+        with self.assertRaisesRegex(AssertionError, "check the recovery key"):
+            self.follow(f"{wrong} > wrong.key\n" + unpack.replace("recovery.key", "wrong.key"))
+        self.follow("\n".join([unpack, *rest]))
+        self.cluster.connect()
         self.run_job("reads-secret")
 
     def test_access_control_begins_after_the_last_worker_without_a_token(self):

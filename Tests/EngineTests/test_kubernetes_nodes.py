@@ -146,12 +146,13 @@ class ChartTests(KubernetesCase):
         self.assertIn("broken", mail.messages[0])
 
     def test_a_lost_volume_a_lost_majority_and_the_loss_of_everything(self):
-        self.prepare("chart-losses", {**THREE, "backup": {"enabled": True, "keep": 1}})
+        self.prepare("chart-losses", THREE)
         self.cluster.install()
         engines.add_volumes(10)
         self.wait_for_voters(3)
         self.create_job_with_secret()
         cluster = self.cluster_id()
+        self.follow(block("> recovery.key"))
 
         # The founder could wrongly begin a second cluster, above all while the others restart too.
         replace = block("delete pod carillon-1")
@@ -162,10 +163,7 @@ class ChartTests(KubernetesCase):
             self.wait_for_voters(3)
             self.assertEqual(self.cluster_id(), cluster)
 
-        backup = block("before-upgrade")
-        self.follow(backup.replace("before-upgrade", "older") + "sleep 1\n" + backup)
-        kept = self.follow("kubectl exec deploy/carillon-admin -- ls /backups")
-        self.assertEqual(kept.count(".carillon"), 1)
+        self.follow(block("backup save"))
         self.run_job("after-the-backup", "--command", "true")
 
         self.follow(block("recover.enabled=true"))
@@ -176,24 +174,21 @@ class ChartTests(KubernetesCase):
         claims = [f"data-carillon-{number}" for number in range(3)]
         self.cluster.kubectl("delete", "pvc", *claims, "--wait=false")
         self.cluster.kubectl("delete", "pods", "--selector", "app.kubernetes.io/component=node")
-        self.wait_for_admin_log("registered the token in the Secret carillon-admin-token")
-        self.until(
-            "the empty cluster has access control",
-            lambda: self.cluster.records("access", "whoami")[0].get("accessEnabled"),
-        )
+        self.wait_for_admin_log("replaced the Secret carillon-admin-token")
 
-        stop, wait, upload, *rest = block("restore.enabled=true").splitlines()
+        stop, wait, upload, unpack, *rest = block("restore.enabled=true").splitlines()
         self.follow(f"{stop}\n{wait}")
         with self.assertRaisesRegex(AssertionError, "exit code 65"):
             self.follow(
                 "head -c 2000 monday.carillon > cut\n" + upload.replace("monday.carillon", "cut")
             )
-        self.follow(upload)
+        self.follow(f"{upload}\n{unpack}")
         self.until(
             "the Job waits for the other claims",
             lambda: "delete pvc" in self.cluster.kubectl("logs", "job/carillon-restore").stdout,
         )
         self.follow("\n".join(rest))
+        self.cluster.connect()
         self.wait_for_voters(3)
         self.run_job("reads-secret")
         jobs = self.cluster.control("job", "list", "--output", "name").stdout.split()
@@ -214,11 +209,9 @@ class ChartTests(KubernetesCase):
         self.run_job("kept")
 
     def test_nodes_with_the_secrets_of_cert_manager_protect_their_quorum(self):
-        values = {**THREE, "tls": {"source": "certManager"}, "metrics": {"tokenSecret": "metrics"}}
-        self.prepare("chart-issuer", values)
+        self.prepare("chart-issuer", {**THREE, "tls": {"source": "certManager"}})
         engines.add_volumes(3)
         self.cluster.create_namespace()
-        self.cluster.set_secret("metrics", {"token": "a-token-for-the-metrics"})
         template = ["template", "carillon", self.cluster.chart, "--values", "-"]
         rendered = self.cluster.helm(*template, input=json.dumps(self.cluster.values)).stdout
         objects = [each for each in yaml.safe_load_all(rendered) if each]
@@ -284,8 +277,6 @@ class ChartTests(KubernetesCase):
 
 
 class PlainManifestTests(KubernetesCase):
-    alias = "carillon-0 -- clusterctl'"
-
     def check_out(self, commit=None, resource=None):
         """Copies the manifests, and changes what the page says to change for a single machine."""
         directory = self.cluster.directory
@@ -309,7 +300,13 @@ class PlainManifestTests(KubernetesCase):
         self.addCleanup(self.cluster.delete)
         engines.add_volumes(5)
         self.check_out(EARLIER_RELEASE)
-        self.follow(block("apply --kustomize"))
+        # That release has no admin pod, and founded an open cluster without being told to.
+        nodes = self.cluster.directory / "cluster/kubernetes/nodes.yaml"
+        earlier = yaml.safe_load(nodes.read_text())
+        (container,) = earlier["spec"]["template"]["spec"]["containers"]
+        container["env"].append({"name": "CARILLON_INSECURE", "value": "true"})
+        nodes.write_text(yaml.safe_dump(earlier))
+        self.follow(re.sub(".*carillon-admin", "", block("apply --kustomize")))
         self.cluster.connect()
         self.wait_for_voters(3)
         self.create_job_with_secret()
@@ -323,16 +320,18 @@ class PlainManifestTests(KubernetesCase):
         self.check_out()
         self.follow(block("apply --kustomize"))
         self.until("the old workers are gone", lambda: not old & self.pod_names("worker"))
-        self.assertEqual((objects(), self.cluster_id()), (before, cluster))
+        self.cluster.connect()
+        self.assertLess(before, objects())
+        self.assertEqual(self.cluster_id(), cluster)
+        self.assertEqual(
+            self.cluster.control("job", "list", anonymous=True, check=False).returncode, 77
+        )
         self.run_job("reads-secret")
 
-        printed = self.follow(block("access enable"))
-        self.cluster.token_file.write_text(re.search(r"cl_\w+", printed)[0])
-        self.cluster.control("snapshot", "save", self.cluster.directory / "monday.carillon")
-
-        # The workers keep their token, although the manifests do not mention it.
+        self.follow("clusterctl backup new-recovery-key -o name > recovery.key")
+        self.follow(block("backup save"))
         self.check_out(resource="recovery/restore.yaml")
-        restore = block("restore.enabled=true").splitlines()[1:5]
+        restore = block("restore.enabled=true").splitlines()[1:6]
         apply = "kubectl apply --kustomize cluster/kubernetes"
         self.follow("\n".join([apply, "kubectl scale statefulset carillon --replicas 0", *restore]))
         self.check_out()
@@ -344,8 +343,6 @@ class PlainManifestTests(KubernetesCase):
         self.run_job("reads-secret")
 
         (self.cluster.directory / "cluster/helm").symlink_to(engines.REPOSITORY / "cluster/helm")
-        (self.cluster.directory / "admin.token").write_text(self.cluster.token_file.read_text())
-        self.follow(block("access-reset").split("\n", 1)[1])
         self.follow(for_the_box(block("--set tls.source=secret")))
         self.cluster.connect()
         self.assertEqual(self.cluster_id(), restored)

@@ -1,6 +1,5 @@
 # Generated from cluster/helm/carillon by tools/generate. Edit only your own copy.
-# While access control is disabled, anyone who can reach the API can run programs on the workers. This policy
-# therefore allows API traffic only from the peers in the first rule. Add your clients' namespaces there.
+# Allows API traffic only from the peers in the first rule. Add your clients' namespaces there.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -85,10 +85,11 @@ spec:
               value: 0.0.0.0:7680
             - name: CARILLON_METRICS
               value: 0.0.0.0:7690
-            # The nodes found their cluster without access control, because the admin pod or the operator
-            # enables it, with tokens that are stored in Secrets. This also keeps /metrics open for the preStop hook.
-            - name: CARILLON_INSECURE
-              value: "true"
+            - name: CARILLON_METRICS_TOKEN_FILE
+              value: /etc/carillon/metrics/token
+            # The founder then leaves its token in a file, which the admin pod moves to a Secret.
+            - name: CARILLON_SAVE_LOGIN
+              value: "false"
             - name: CARILLON_LOG_FORMAT
               value: json
             - name: CARILLON_TLS_AUTHORITY
@@ -99,6 +100,9 @@ spec:
               value: /etc/carillon/tls/$(CARILLON_NAME).key.pem
             - name: CARILLON_KEY_FILE
               value: /etc/carillon/tls/secret.key
+            # Only installations of earlier releases have that file. Without it, the nodes create and share a key.
+            - name: CARILLON_KEY_FILE_OPTIONAL
+              value: "true"
           ports:
             - {name: grpc, containerPort: 7600}
             - {name: console, containerPort: 7680}
@@ -129,11 +133,18 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /var/lib/carillon}
             - {name: tls, mountPath: /etc/carillon/tls, readOnly: true}
+            - {name: metrics-token, mountPath: /etc/carillon/metrics, readOnly: true}
       volumes:
         - name: tls
           secret:
             secretName: carillon-tls
             defaultMode: 288  # 0440
+        - name: metrics-token
+          secret:
+            secretName: carillon-metrics-token
+            items:
+              - {key: token, path: token}
+            defaultMode: 288
   volumeClaimTemplates:
     - metadata:
         name: data

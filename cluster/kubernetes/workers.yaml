@@ -67,6 +67,9 @@ spec:
               value: carillon.$(CLUSTERD_NAMESPACE).svc:7600
             - name: CARILLON_TLS_AUTHORITY
               value: /etc/carillon/tls/authority.pem
+            - name: CARILLON_TOKEN
+              valueFrom:
+                secretKeyRef: {name: "carillon-worker-token", key: token}
           ports:
             - {name: probes, containerPort: 7690}
           # Add no exec probes or hooks. Their processes would inherit CARILLON_TOKEN, where jobs could read it.

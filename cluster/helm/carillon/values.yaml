@@ -98,14 +98,15 @@ pods:
     requests: {cpu: 100m, memory: 256Mi}
     limits: {memory: 2Gi}
 
-# The admin pod creates and renews the certificates, the key and the tokens, and it has a logged-in clusterctl.
+# The admin pod creates and renews the certificates and the tokens, and it has a logged-in clusterctl.
 admin:
   enabled: true
   resources:
     requests: {cpu: 10m, memory: 64Mi}
 
 access:
-  # Changing this to false also disables access control in a cluster in which the chart enabled it.
+  # If false, the nodes run with --insecure, and anybody who can connect can run commands. Such nodes do not share
+  # a key for secrets, so also set secretKey.secretName.
   enabled: true
 
 tls:
@@ -124,8 +125,8 @@ tls:
     duration: 2160h
 
 secretKey:
-  # An existing Secret whose entry "secret.key" encrypts Carillon's secrets. By default, that is the
-  # certificates' Secret with the source "secret", and otherwise NAME-key, which the admin pod creates once.
+  # An existing Secret whose entry "secret.key" encrypts Carillon's secrets. By default, the nodes create and share
+  # a key, unless an earlier release has left one in NAME-key or in the Secret of the source "secret".
   secretName: ""
 
 service:
@@ -143,7 +144,8 @@ ingress:
   tls: []
 
 metrics:
-  # An existing Secret with the key "token", which /metrics then requires.
+  # An existing Secret with the key "token", which /metrics requires. By default, the admin pod creates
+  # NAME-metrics-token.
   tokenSecret: ""
   serviceMonitor:
     enabled: false
@@ -157,16 +159,6 @@ networkPolicy:
 
 podDisruptionBudget:
   enabled: true
-
-# The backups' pods are scheduled beside the admin pod, which mounts the same claim at /backups.
-backup:
-  enabled: false
-  schedule: "15 3 * * *"
-  keep: 14
-  existingClaim: ""
-  storage:
-    size: 20Gi
-    className: ""
 
 # Each of these two stops all nodes, and starts a Job that waits for your next step.
 restore:

@@ -49,7 +49,7 @@ data:
     clusterctl recover --data "$CARILLON_DATA" --inspect
     /scripts/await alone
     clusterctl recover --data "$CARILLON_DATA" --yes --note "recovered from the volume of $NODE"
-    echo "recovered the cluster: start the nodes"
+    echo "recovered the cluster: start the nodes, and then run 'clusterctl release'"
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

@@ -46,14 +46,13 @@ data:
     set -euo pipefail
 
     /scripts/await stopped
-    echo "waiting for a backup: kubectl -n $NAMESPACE exec -i job/$NAME-restore -- /scripts/upload < FILE"
+    run="kubectl -n $NAMESPACE exec -i job/$NAME-restore --"
+    echo "waiting for a backup: $run /scripts/upload < FILE"
     until [ -e /tmp/backup.carillon ]; do sleep 1; done
+    echo "waiting for the recovery key: $run /scripts/unpack < KEY_FILE"
+    until [ -e /tmp/unpacked ]; do sleep 1; done
     /scripts/await alone
 
-    # The earlier data stays in place until the backup has been unpacked completely.
-    rm -rf "$CARILLON_DATA.restoring"
-    clusterctl snapshot restore /tmp/backup.carillon --data "$CARILLON_DATA.restoring" --name "$NODE" \
-      --address "$NODE.$NAME-nodes.$NAMESPACE.svc:7600" >/dev/null
     if [ -e "$CARILLON_DATA" ]; then
       earlier=${CARILLON_DATA%/*}/before-restore-$(date -u +%Y%m%dT%H%M%SZ)
       mv "$CARILLON_DATA" "$earlier"
@@ -62,6 +61,31 @@ data:
     mv "$CARILLON_DATA.restoring" "$CARILLON_DATA"
     sync "${CARILLON_DATA%/*}"
     echo "restored the backup: start the nodes, and then run 'clusterctl release'"
+  unpack: |
+    #!/bin/bash
+    # usage: unpack < KEY_FILE, or unpack --without-key
+    #
+    # Unpacks the uploaded backup beside the node's data. A wrong recovery key therefore fails before any claim is deleted.
+    set -euo pipefail
+
+    fail() { echo "unpack: $1" >&2; exit "$2"; }
+
+    case $* in
+      '') key=(--recovery-key-file -) ;;
+      --without-key) key=() && exec </dev/null ;;
+      *) fail "pass the recovery key on standard input, or use --without-key" 64 ;;
+    esac
+    [ -e /tmp/backup.carillon ] || fail "the Job has no backup yet: run /scripts/upload first" 66
+    exec 9</tmp/backup.carillon
+    if ! flock --nonblock 9 || [ -e /tmp/unpacked ]; then
+      fail "the backup has already been unpacked, or is being unpacked: to change that, start the restore again" 65
+    fi
+
+    rm -rf "$CARILLON_DATA.restoring"
+    clusterctl backup restore /tmp/backup.carillon --data "$CARILLON_DATA.restoring" --name "$NODE" \
+      --address "$NODE.$NAME-nodes.$NAMESPACE.svc:7600" "${key[@]}" >/dev/null
+    touch /tmp/unpacked
+    echo "unpacked the backup: delete the other nodes' claims to continue"
   upload: |
     #!/bin/bash
     # Reads a backup from standard input, and hands it to the restoring Job if it is intact.
@@ -70,7 +94,7 @@ data:
     file=$(mktemp /tmp/upload.XXXXXX)
     trap 'rm -f "$file"' EXIT
     cat >"$file"
-    clusterctl snapshot inspect "$file"
+    clusterctl backup inspect "$file"
     ln "$file" /tmp/backup.carillon 2>/dev/null ||
       { echo "upload: the Job already has a backup: to use another, start the restore again" >&2; exit 65; }
 ---

@@ -51,15 +51,14 @@ argocd.argoproj.io/sync-options: Prune=false,Delete=false
 {{ .Values.tls.secretName | default (printf "%s-tls" (include "carillon.fullname" .)) }}
 {{- end }}
 
-{{/* Not empty if the admin pod creates the key for secrets. */}}
-{{- define "carillon.generatesKey" -}}
-{{ if and (not .Values.secretKey.secretName) (ne .Values.tls.source "secret") }}true{{ end }}
+{{/* The Secret with a key for secrets. Empty if that key would be in the certificates' Secret. */}}
+{{- define "carillon.keySecret" -}}
+{{ .Values.secretKey.secretName | default (ternary "" (print (include "carillon.fullname" .) "-key") (eq .Values.tls.source "secret")) }}
 {{- end }}
 
-{{/* Empty if the key for secrets is in the certificates' Secret. */}}
-{{- define "carillon.keySecret" -}}
-{{ if include "carillon.generatesKey" . }}{{ include "carillon.fullname" . }}-key{{ end }}
-{{- .Values.secretKey.secretName }}
+{{/* The Secret with the token for /metrics. Empty if the metrics are open. */}}
+{{- define "carillon.metricsSecret" -}}
+{{ .Values.metrics.tokenSecret | default (ternary (print (include "carillon.fullname" .) "-metrics-token") "" .Values.access.enabled) }}
 {{- end }}
 
 {{/* Takes the root and a node's number. Returns the comma-separated names for that node's certificate. */}}
@@ -79,7 +78,6 @@ argocd.argoproj.io/sync-options: Prune=false,Delete=false
 {{- $holders := list }}
 {{- if not .Values.workers.tokenSecret }}{{ $holders = append $holders "worker" }}{{ end }}
 {{- if and .Values.pods.enabled (not .Values.pods.tokenSecret) }}{{ $holders = append $holders "pod-worker" }}{{ end }}
-{{- if .Values.backup.enabled }}{{ $holders = append $holders "backup" }}{{ end }}
 {{- join " " $holders }}
 {{- end }}
 

@@ -3,6 +3,9 @@
 {{- $admin := .Values.admin }}
 {{- $generatesCertificates := eq .Values.tls.source "generated" }}
 {{- $holders := include "carillon.tokenHolders" . }}
+{{- $generatesMetricsToken := and .Values.access.enabled (not .Values.metrics.tokenSecret) }}
+{{- $nodes := list }}
+{{- range until 7 }}{{ $nodes = append $nodes (printf "%s-%d" $name .) }}{{ end }}
 {{- $scripts := (.Files.Glob "files/admin/*").AsConfig }}
 {{- $writable := list (print $name "-admin-token") }}
 {{- range splitList " " $holders | compact }}{{ $writable = append $writable (printf "%s-%s-token" $name .) }}{{ end }}
@@ -36,16 +39,14 @@ spec:
               value: {{ ternary "/var/lib/carillon" "/etc/carillon/tls" $generatesCertificates }}/authority.pem
             - {name: HOME, value: /var/lib/carillon}
             - {name: NAME, value: {{ quote $name }}}
-            - name: SELECTOR
-              value: app.kubernetes.io/name={{ include "carillon.name" . }},app.kubernetes.io/instance={{ .Release.Name }}
             - {name: ACCESS_CONTROL, value: {{ quote .Values.access.enabled }}}
             - {name: TOKEN_HOLDERS, value: {{ quote $holders }}}
             {{- if .Values.ingress.enabled }}
             - name: CONSOLE_URL
               value: {{ include "carillon.literal" (print "https://" (first .Values.ingress.hosts) (trimSuffix "/" .Values.ingress.path)) }}
             {{- end }}
-            {{- if include "carillon.generatesKey" . }}
-            - {name: GENERATE_KEY, value: "true"}
+            {{- if $generatesMetricsToken }}
+            - {name: GENERATE_METRICS_TOKEN, value: "true"}
             {{- end }}
             {{- if $generatesCertificates }}
             # Covers the largest cluster, so that a new node never waits for its certificate.
@@ -68,9 +69,6 @@ spec:
             {{- if not $generatesCertificates }}
             - {name: authority, mountPath: /etc/carillon/tls, readOnly: true}
             {{- end }}
-            {{- if .Values.backup.enabled }}
-            - {name: backups, mountPath: /backups}
-            {{- end }}
             {{- include "carillon.moreContainerItems" $admin.extraVolumeMounts }}
       volumes:
         # The login and the copies of keys stay off the machine's disk.
@@ -82,10 +80,6 @@ spec:
           configMap: {name: {{ $name }}-admin, defaultMode: 365}  # 0555
         {{- if not $generatesCertificates }}
         {{- include "carillon.authorityVolume" . | nindent 8 }}
-        {{- end }}
-        {{- if .Values.backup.enabled }}
-        - name: backups
-          persistentVolumeClaim: {claimName: {{ .Values.backup.existingClaim | default (print $name "-backups") | quote }}}
         {{- end }}
         {{- include "carillon.morePodItems" $admin.extraVolumes }}
 ---
@@ -106,14 +100,14 @@ rules:
     resources: [secrets]
     resourceNames: {{ toJson $writable }}
     verbs: [get, update]
-  {{- if or $generatesCertificates (include "carillon.generatesKey" .) }}
-  # The key for secrets and the CA can be created, but never changed.
+  # The CA and the token for metrics can be created, but never changed.
   - apiGroups: [""]
     resources: [secrets]
-    resourceNames: [{{ $name }}-key, {{ $name }}-ca, {{ $name }}-tls]
+    resourceNames: [{{ $name }}-ca, {{ $name }}-metrics-token]
     verbs: [get]
-  {{- end }}
-  - {apiGroups: [""], resources: [pods], verbs: [list]}
+  # Only the owner of a node's data can obtain an admin token.
+  - {apiGroups: [""], resources: [pods], resourceNames: {{ toJson $nodes }}, verbs: [get]}
+  - {apiGroups: [""], resources: [pods/exec], resourceNames: {{ toJson $nodes }}, verbs: [create, get]}
   # Workers read their token only when they start.
   - apiGroups: [apps]
     resources: [deployments]

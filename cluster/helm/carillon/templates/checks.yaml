@@ -17,9 +17,8 @@
 {{- end }}
 
 {{- if not .Values.admin.enabled }}
-{{- $needs := dict "access.enabled" .Values.access.enabled "backup.enabled" .Values.backup.enabled }}
+{{- $needs := dict "access.enabled" .Values.access.enabled }}
 {{- $_ := set $needs "tls.source=generated" (eq .Values.tls.source "generated") }}
-{{- $_ := set $needs "an empty secretKey.secretName" (include "carillon.generatesKey" .) }}
 {{- range $value, $isSet := $needs }}
 {{- if $isSet }}{{ fail (printf "%s needs the admin pod: change that value, or set admin.enabled=true" $value) }}{{ end }}
 {{- end }}

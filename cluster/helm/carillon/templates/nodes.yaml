@@ -3,6 +3,7 @@
 {{- $count := int $nodes.replicas }}
 {{- $selector := include "carillon.selector" (list . "node") }}
 {{- $keySecret := include "carillon.keySecret" . }}
+{{- $metricsSecret := include "carillon.metricsSecret" . }}
 {{- $annotations := dict }}
 {{- with $nodes.config }}
 {{- $_ := set $annotations "checksum/config" (toJson . | sha256sum) -}}
@@ -104,14 +105,17 @@ spec:
             {{- end }}
             - name: CARILLON_METRICS
               value: 0.0.0.0:7690
-            {{- if .Values.metrics.tokenSecret }}
+            {{- if $metricsSecret }}
             - name: CARILLON_METRICS_TOKEN_FILE
               value: /etc/carillon/metrics/token
             {{- end }}
-            # The nodes found their cluster without access control, because the admin pod or the operator
-            # enables it, with tokens that are stored in Secrets. This also keeps /metrics open for the preStop hook.
+            {{- if not .Values.access.enabled }}
             - name: CARILLON_INSECURE
               value: "true"
+            {{- end }}
+            # The founder then leaves its token in a file, which the admin pod moves to a Secret.
+            - name: CARILLON_SAVE_LOGIN
+              value: "false"
             - name: CARILLON_LOG_FORMAT
               value: json
             - name: CARILLON_TLS_AUTHORITY
@@ -122,6 +126,11 @@ spec:
               value: /etc/carillon/tls/$(CARILLON_NAME).key.pem
             - name: CARILLON_KEY_FILE
               value: /etc/carillon/{{ if $keySecret }}keys{{ else }}tls{{ end }}/secret.key
+            {{- if not .Values.secretKey.secretName }}
+            # Only installations of earlier releases have that file. Without it, the nodes create and share a key.
+            - name: CARILLON_KEY_FILE_OPTIONAL
+              value: "true"
+            {{- end }}
             {{- include "carillon.moreContainerItems" $nodes.extraEnv }}
           ports:
             - {name: grpc, containerPort: 7600}
@@ -158,7 +167,7 @@ spec:
             {{- if $keySecret }}
             - {name: key, mountPath: /etc/carillon/keys, readOnly: true}
             {{- end }}
-            {{- if .Values.metrics.tokenSecret }}
+            {{- if $metricsSecret }}
             - {name: metrics-token, mountPath: /etc/carillon/metrics, readOnly: true}
             {{- end }}
             {{- if $nodes.config }}
@@ -191,9 +200,10 @@ spec:
             secretName: {{ quote . }}
             items:
               - {key: secret.key, path: secret.key}
+            optional: {{ not $.Values.secretKey.secretName }}
             defaultMode: 288
         {{- end }}
-        {{- with .Values.metrics.tokenSecret }}
+        {{- with $metricsSecret }}
         - name: metrics-token
           secret:
             secretName: {{ quote . }}

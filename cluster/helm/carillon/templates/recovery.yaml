@@ -43,7 +43,7 @@ apiVersion: v1
 kind: ConfigMap
 {{ include "carillon.metadata" (list $ (print "-" $task)) }}
 data:
-  {{- $files := ternary "restore,upload" "recover" (eq $task "restore") }}
+  {{- $files := ternary "restore,upload,unpack" "recover" (eq $task "restore") }}
   {{- ($.Files.Glob (printf "files/recovery/{await,%s}" $files)).AsConfig | nindent 2 }}
 ---
 {{ include "carillon.account" (list $ (print "-" $task)) }}

@@ -15,7 +15,7 @@ spec:
   endpoints:
     - port: metrics
       interval: {{ .Values.metrics.serviceMonitor.interval }}
-      {{- with .Values.metrics.tokenSecret }}
+      {{- with include "carillon.metricsSecret" . }}
       authorization:
         credentials: {name: {{ quote . }}, key: token}
       {{- end }}
