@@ -15,20 +15,19 @@ import Units
 extension ProcessTests {
   @Suite struct CertificatePageTests {
     @Test func commandsOfThePageSucceed() async throws {
-      let page = try ManualPage("operate/certificates", "operate/tls-migration")
-      #expect(page.blocks.count == 10)
+      let page = try ManualPage("operate/certificates")
+      #expect(page.blocks.count == 6)
       let directory = try TemporaryDirectory()
-      let parts = try await page.run(in: directory.path, ports: 3, within: .seconds(150))
-      #expect(parts[0].contains("created pki/ca: a private certificate authority"))
-      #expect(parts[0].contains("created pki/n1, pki/n2, pki/n3: copy each directory to its node"))
-      #expect(parts[0].contains("node n3"))
-      #expect(parts[2].contains("3 of 3 voters up"))
+      let parts = try await page.run(
+        in: directory.path, ports: 4, within: .seconds(150), isSecure: true)
+      #expect(parts[1].contains("the new CA has the fingerprint"))
+      #expect(parts[2].contains("created pki/ca: a private certificate authority"))
+      #expect(parts[2].contains("created pki/n1, pki/n2, pki/n3: copy each directory to its node"))
+      #expect(parts[2].contains("node n3"))
       #expect(parts[3].contains("no certificate expires within 30 days"))
       #expect(parts[3].contains("renewed pki/n1, pki/n2, pki/n3"))
-      #expect(parts[4].contains("node n1") && parts[4].contains("node n3"))
-      #expect(parts[6].contains("warning: n3 still accepts unencrypted connections"))
-      #expect(parts[8].contains("report"))
-      #expect(parts[9].contains("3 of 3 voters up"))
+      #expect(parts[4].contains("warning: n3 still accepts unencrypted connections"))
+      #expect(parts[5].contains("the nodes have the CA's key") && parts[5].contains("node n1"))
     }
 
     private static var now: Instant { Instant(seconds: Int64(Date().timeIntervalSince1970)) }

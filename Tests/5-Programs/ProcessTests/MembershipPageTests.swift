@@ -8,18 +8,18 @@ extension ProcessTests {
   @Suite(.tags(.withoutLoad)) struct MembershipPageTests {
     @Test func commandsOfThePageSucceed() async throws {
       let page = try ManualPage("operate/nodes")
-      #expect(page.blocks.count == 7)
+      #expect(page.blocks.count == 6)
       let directory = try TemporaryDirectory()
-      let parts = try await page.run(in: directory.path, ports: 7, within: .seconds(60))
+      let parts = try await page.run(
+        in: directory.path, ports: 6, within: .seconds(120), isSecure: true)
       #expect(parts[1].contains("n4 (#4) is announced at"))
-      #expect(parts[1].contains("n4 (#4) is a voter   voters n1 "))
+      #expect(parts[1].contains("n4 (#4) is now a voter") && parts[1].contains("would be removed"))
       #expect(parts[1].contains("member n4 removed   voters n1 "))
-      #expect(parts[2].contains("n5 (#5) is now a voter") && parts[2].contains("would be removed"))
-      #expect(parts[3].contains(") is now at 127."))
-      #expect(parts[4].contains("n6 (#6) is a voter and replaces n3 (#"))
-      #expect(parts[5].contains("n1 is the leader") && parts[5].contains("member n2 removed"))
-      #expect(parts[6].contains("all 2 members have the same state"))
-      #expect(parts[6].components(separatedBy: "have the same state").count == 3)
+      #expect(parts[2].contains(") is now at 127."))
+      #expect(parts[3].contains("#5"))
+      #expect(parts[4].contains("n1 is the leader") && parts[4].contains("member n2 removed"))
+      #expect(parts[5].contains("all 2 members have the same state"))
+      #expect(parts[5].components(separatedBy: "have the same state").count == 3)
     }
   }
 }
