@@ -122,7 +122,7 @@ class Machine:
 
     def discard(self) -> None:
         self.power_off()
-        run("umount", self.root)
+        run("umount", "--recursive", self.root)
         shutil.rmtree(self.folder)
 
     def as_layers(self) -> list[Path]:
@@ -140,6 +140,12 @@ class Machine:
         file = self.root / path.lstrip("/")
         file.parent.mkdir(parents=True, exist_ok=True)
         file.write_text(text)
+
+    def type_into(self, command: str, prompt: str, line: str) -> str:
+        """Runs the command on a terminal, enters the line at its prompt, and returns the screen."""
+        return self.sh(f"""screen=$(mktemp)
+            {{ timeout 300 sh -c "until grep -q '{prompt}' $screen; do sleep 0.1; done"
+              echo '{line}'; }} | script --quiet --flush --return --command '{command}' $screen""")
 
     def show(self, name: str, unit: str = "carillon") -> str:
         return self.sh(f"systemctl show --value --property={name} {unit}").strip()

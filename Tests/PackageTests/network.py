@@ -7,7 +7,7 @@ import subprocess
 from collections.abc import Callable
 from pathlib import Path
 
-from machine import REPOSITORY, Machine, installed, manual, plug
+from machine import REPOSITORY, Machine, installed, manual, plug, run
 
 NUMBERS = {"n1": 1, "n2": 2, "n3": 3, "n4": 4, "n5": 5, "db1": 11, "db2": 12, "spare": 20}
 PASSWORD = "correct-horse"
@@ -53,11 +53,20 @@ class Network:
             server = subprocess.Popen(enter + words, stdout=file)
         add_cleanup(server.wait)
         add_cleanup(server.terminate)
+        # Every machine has this directory at /mnt/backups, like a network file system.
+        self.backups = self.hub.folder / "backups"
+        self.backups.mkdir()
+        self.backups.chmod(0o1777)
 
     def boot(self, name: str, layers: list[Path] | None = None) -> Machine:
         machine = Machine(name, layers or with_ssh())
         self.add_cleanup(machine.discard)
-        plug(machine.boot(), NUMBERS[name], self.hub)
+        (machine.root / "mnt/backups").mkdir()
+        run("mount", "--bind", self.backups, machine.root / "mnt/backups")
+        return self.switch_on(machine)
+
+    def switch_on(self, machine: Machine) -> Machine:
+        plug(machine.boot(), NUMBERS[machine.name], self.hub)
         return machine
 
 

@@ -80,6 +80,7 @@ class SeveralMachines(unittest.TestCase):
 
     def test_an_enrolment_over_old_data_can_be_repeated_after_each_step(self):
         machine, command = self.machines[2], self.join_command("n3 --yes")
+        machine.sh("sudo -u carillon install -D /dev/null /var/lib/carillon/backups/earlier")
         # These programs fail once the ticket has been redeemed, which ends the script at ever later steps.
         mark = hashlib.sha256("\n".join(command.splitlines()[1:-1]).encode()).hexdigest()[:16]
         redeemed = f"[ -e /var/lib/carillon-enrolment/carillon-{mark}/pki/certificate.pem ]"
@@ -93,7 +94,9 @@ class SeveralMachines(unittest.TestCase):
             machine.sh(command)
             self.ctl("member list --wait-voters 3 --timeout 2m")
         self.assertEqual(len(machine.sh("ls -d /var/lib/carillon/damaged-*/log").split()), 1)
-        machine.sh("test ! -e /var/lib/carillon-enrolment")
+        machine.sh(
+            "test ! -e /var/lib/carillon-enrolment; test -e /var/lib/carillon/backups/earlier"
+        )
         ticket = command.splitlines()[1]
         self.assertEqual(machine.sh(f"grep -rlsF -D skip -e {ticket} /etc /var /run", None), "")
         self.ctl("cluster check")

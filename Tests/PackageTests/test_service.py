@@ -1,6 +1,8 @@
 """One machine: from apt install to a fired schedule, the unit, and what keeps a node from starting."""
 
 import json
+import re
+import shutil
 import sys
 import time
 import unittest
@@ -10,6 +12,7 @@ from machine import ALL, Machine, downloaded, installed, manual, until
 AS_NOBODY = "setpriv --reuid=nobody --regid=nogroup --clear-groups"
 TOKEN = r"cl_[a-z0-9]{20}"
 CONFIG = "/etc/carillon/clusterd.json"
+RECOVERY_KEY = "/var/lib/carillon/pki/recovery.key"
 
 
 class OneMachine(unittest.TestCase):
@@ -89,8 +92,8 @@ class OneMachine(unittest.TestCase):
         self.assertEqual(sh("find /var/lib/carillon* -name admin.token -o -name logins.json"), "")
         self.assertIn("ticket=", sh("clusterctl console --print"))
         # The output was not a terminal.
-        key = sh("cat /var/lib/carillon/pki/secret.key").strip()
-        self.assertIn("sudo cat /var/lib/carillon/pki/secret.key", self.output)
+        key = sh("cat /var/lib/carillon/pki/recovery.key").strip()
+        self.assertIn("sudo cat /var/lib/carillon/pki/recovery.key", self.output)
         logged = self.output + sh("journalctl --output export")
         self.assertNotIn(key, logged)
         self.assertNotRegex(logged, TOKEN)
@@ -176,8 +179,10 @@ class FirstStart(unittest.TestCase):
         # The first attempt cannot save the login, because the user has no home directory.
         sh("useradd ann")
         self.assertIn("ann is not logged in", sh(start, 75))
+        key = sh(f"cat {RECOVERY_KEY}").strip()
         said = sh(f"install -d -o ann /home/ann; {start}")
-        self.assertIn(sh("cat /var/lib/carillon/pki/secret.key").strip(), said)
+        self.assertIn(key, said)
+        self.assertEqual(sh(f"grep -rlsF -D skip -e {key} /etc /var /run /tmp", None), "")
         self.assertNotRegex(said, TOKEN)
         sh("setpriv --reuid=ann --regid=ann --clear-groups --reset-env clusterctl access tokens")
         sh("clusterctl job list", 77)
@@ -191,7 +196,11 @@ class FirstStart(unittest.TestCase):
             ("--found --address 127.0.0.2:7600", 64, "omit the port"),
             ("--found --address 'a\"/&'", 64, "invalid address"),
             ("--found --address", 64, "needs a value"),
-            ("--found --rejoin", 64, "cannot be used together"),
+            ("--found --restore file", 64, "cannot be used together"),
+            ("--restore --address 127.0.0.2", 64, "needs the path of a backup"),
+            ("--restore missing --address 127.0.0.2", 66, "cannot read the file /srv/missing"),
+            ("--restore missing --name 'a/&'", 64, "invalid name"),
+            ("--restore missing clr_0123", 64, "must not be an argument"),
             ("--found --name n2", 64, "only be used with --ticket-stdin"),
             ("--ticket-stdin --name n2", 64, "needs --name and --join"),
             ("--ticket-stdin --name n2 --join 127.0.0.1:1 --listen n2", 64, "use HOST:PORT"),
@@ -237,6 +246,98 @@ class FirstStart(unittest.TestCase):
         )
         said = self.machine.sh("systemctl daemon-reload; CARILLON_WORKERS=x carillon-start", 78)
         self.assertRegex(said, r"(?s)it's \$loud.*nothing was started")
+
+
+class Restore(unittest.TestCase):
+    """Each test has a bare machine, with a backup that only root can read and its key in /srv."""
+
+    COMMAND = "carillon-start --restore backup --address 127.0.0.2 --name r1"
+    STATE = "cat /etc/carillon/*; find /var/lib/carillon*; systemctl is-active carillon || true"
+
+    @classmethod
+    def setUpClass(cls):
+        machine = Machine("backed-up", installed()).boot()
+        machine.sh(f"""carillon-start --found; cp {RECOVERY_KEY} key
+            printf open-sesame | clusterctl secret set password
+            clusterctl job create reads --secret password=P --command 'test "$P" = open-sesame'
+            clusterctl backup save backup; chmod 600 backup""")
+        cls.files = [machine.root / "srv" / name for name in ("backup", "key")]
+        cls.key = machine.sh("cat key").strip()
+        cls.addClassCleanup(machine.discard)
+        machine.power_off()
+
+    def setUp(self):
+        self.machine = Machine("restored", installed()).boot()
+        self.addCleanup(self.machine.discard)
+        for file in self.files:
+            shutil.copy(file, self.machine.root / "srv")
+
+    def assert_restored(self, said):
+        sh = self.machine.sh
+        self.assertIn("clusterctl release --dry-run", said)
+        self.assertNotIn(self.key, said + sh("journalctl --output export"))
+        self.assertRegex(sh("clusterctl member list"), r"r1 .*127\.0\.0\.2:7600")
+        sh("clusterctl release --yes; clusterctl run reads --wait --timeout 60s")
+        sh(f"test ! -e /var/lib/carillon-restore; test ! -e {RECOVERY_KEY}")
+
+    def test_bad_input_changes_nothing_and_a_terminal_asks_for_the_key(self):
+        sh = self.machine.sh
+        sh("""head -c -100 backup >short; cp backup altered
+            printf damage | dd of=altered bs=1 seek=$(($(stat -c %s backup) / 2)) conv=notrunc""")
+        before = sh(self.STATE)
+        for file, flags, key, status, words in [
+            ("backup", "", f"clr_{'1' * 64}", 65, "not the recovery key"),
+            ("backup", "", "nonsense", 64, "invalid recovery key"),
+            ("backup", "", "", 64, "the recovery key is missing"),
+            ("backup", "--address 10.9.9.9", self.key, 69, "does not belong to this host"),
+            ("short", "", self.key, 65, "short"),
+            ("altered", "", self.key, 65, "altered is damaged"),
+            ("/etc/shadow", "", self.key, 65, "shadow"),
+        ]:
+            with self.subTest(words):
+                command = f"echo {key} | {self.COMMAND.replace('backup', file)} {flags}"
+                self.assertIn(words, sh(command, status))
+                self.assertEqual(sh(self.STATE), before)
+        self.assert_restored(self.machine.type_into(self.COMMAND, "recovery key", self.key))
+
+        state = f"systemctl show --property=MainPID carillon; cat {CONFIG}"
+        before = sh(state)
+        self.assertIn("already has a node's data", sh(f"{self.COMMAND} <key", 73))
+        self.assertEqual(sh(state), before)
+
+    def test_a_restore_can_be_repeated_after_each_step(self):
+        sh = self.machine.sh
+        # Each of these programs kills the script, at ever later steps.
+        steps = [("sync", "*"), ("mv", "*.draft"), ("systemctl", "stop"), ("systemctl", "enable")]
+        for program, word in steps:
+            path = f"/usr/local/bin/{program}"
+            fault = f"case $1 in {word}) kill -KILL $PPID; exit ;; esac"
+            self.machine.write(path, f'#!/bin/sh\n{fault}\nexec /bin/{program} "$@"\n')
+            sh(f"chmod 755 {path}; {self.COMMAND} <key; exit", 137)
+            sh(f"rm {path}")
+        sh(f"{self.COMMAND} --name other <key", 73)
+        self.assert_restored(sh(f"{self.COMMAND} <key"))
+
+    def test_without_the_key_the_jobs_return_and_the_cluster_gets_a_new_one(self):
+        said = self.machine.type_into(self.COMMAND, "recovery key", "")
+        self.assertIn("the secrets cannot be read", said)
+        (key,) = re.findall(r"clr_\w{64}", said)
+        self.assertNotEqual(key, self.key)
+        self.machine.sh(f"clusterctl job get reads; test ! -e {RECOVERY_KEY}")
+
+    def test_a_purge_keeps_the_backups_for_a_new_user_to_restore(self):
+        sh = self.machine.sh
+        sh(f"{self.COMMAND} <key; clusterctl release --yes; clusterctl backup create")
+        (backup,) = sh("ls /var/lib/carillon/backups/*").split()
+        self.assertIn("/var/lib/carillon/backups is kept", sh("apt purge carillon"))
+        self.assertEqual(sh("find /var/lib/carillon* ! -type d"), f"{backup}\n")
+        sh(
+            "old=$(id -u carillon); userdel carillon; useradd --system --uid $old heir; rm -r ~/.config"
+        )
+        self.assertIn("Permission denied", sh(f"sudo -u heir cat {backup}", 1))
+        self.assertNotIn("belongs to", sh("apt install ./carillon_*.deb"))
+        self.assert_restored(sh(f"{self.COMMAND.replace('backup', backup)} <key"))
+        sh(f"clusterctl backup create; test -e {backup}")
 
 
 class WithoutSystemd(unittest.TestCase):

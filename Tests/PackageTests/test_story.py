@@ -3,7 +3,9 @@
 Until the quorum is lost, no attempt is interrupted, no scheduled run is missed, and no mail is sent. The
 evidence is a ledger that the jobs write on their machines, and the output of a mail server."""
 
+import functools
 import json
+import re
 import shutil
 import ssl
 import sys
@@ -38,19 +40,31 @@ exec env LD_PRELOAD=/usr/lib/libfaketimeMT.so.1 FAKETIME_TIMESTAMP_FILE=/srv/clo
 """
 
 
-def with_previous_release():
-    """Returns the files of a machine whose package has the programs of the previous release."""
+@functools.cache
+def previous_package():
+    """Builds the previous release's package from its programs, with its own scripts."""
     programs = previous_release()
-    folder = WORK / "release"
+    version = run(programs / "clusterd", "--version").strip()
+    search = "log", "--format=%H", f'-Sversion = "{version}"', "--", "*/Release.swift"
+    source, folder = WORK / "release-source", WORK / "release"
+    run("git", "clone", "--shared", "--no-checkout", REPOSITORY, source)
+    run("git", "checkout", run("git", *search, cwd=source).split()[-1], cwd=source)
     folder.mkdir()
     # A package must contain failover, which this test never runs and a release's programs lack.
     for name in "clusterd", "clusterctl", "failover":
         (folder / name).symlink_to(programs / name.replace("failover", "clusterctl"))
     flags = "--out", folder, "--bin", folder, "--only", "deb", "--compression", "none"
-    run(REPOSITORY / "tools/package", *flags)
+    run(source / "tools/package", *flags)
+    return next(folder.glob("*.deb"))
+
+
+@functools.cache
+def with_previous_release():
+    """Returns the files of a machine that has the package of the previous release."""
+    deb = previous_package()
     machine = Machine("release", with_ssh())
     machine.sh("dpkg --purge carillon; rm carillon_*.deb")
-    shutil.copy(next(folder.glob("*.deb")), machine.root / "srv")
+    shutil.copy(deb, machine.root / "srv")
     machine.sh("apt install ./carillon_*.deb")
     return machine.as_layers()
 
@@ -61,7 +75,6 @@ def with_faked_clock():
     shutil.copy(
         next(Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1")), machine.root / "usr/lib"
     )
-    machine.write("/srv/clock", "+0")
     machine.sh("mkdir /usr/real; mv /usr/bin/cluster{d,ctl} /usr/real")
     for name in "clusterd", "clusterctl":
         machine.write(f"/usr/bin/{name}", FAKED)
@@ -74,6 +87,7 @@ class Story(unittest.TestCase):
         self.network = Network(self.addCleanup)
         self.mail, self.workstation = self.network.mail, self.network.hub
         self.nodes, self.machines, self.layers, self.variables = {}, [], with_ssh(), ":"
+        self.days = 0
 
     def say(self, text):
         print(time.strftime("%T"), text, file=sys.stderr, flush=True)
@@ -84,6 +98,7 @@ class Story(unittest.TestCase):
     def boot(self, name):
         machine = self.network.boot(name, self.layers)
         machine.write("/srv/part", PART)
+        machine.write("/srv/clock", f"+{self.days}d")
         machine.sh("chmod 755 part; install -m 666 /dev/null ledger")
         self.machines.append(machine)
         if not name.startswith("db"):
@@ -92,6 +107,18 @@ class Story(unittest.TestCase):
 
     def await_voters(self, count):
         self.admin(f"clusterctl member list --wait-voters {count} --timeout 5m")
+
+    def check_secret_reaches(self, *hosts):
+        for host in hosts:
+            job = f"on-{host}-{time.monotonic_ns()}"
+            self.admin(f"""clusterctl --timeout 1m job create {job} --on {host} \
+                  --secret db/password=P --command 'test "$P" = {PASSWORD}'
+                clusterctl run {job} --wait --timeout 2m""")
+
+    def take_recovery_key(self, output):
+        """Follows the advice of a founding that had no terminal."""
+        (file,) = re.findall(r"sudo cat (\S+)", output)
+        self.key = self.admin(f"sudo cat {file}; sudo rm {file}").strip()
 
     def join(self, *names):
         """Adds nodes with the manual's command."""
@@ -156,7 +183,7 @@ class Story(unittest.TestCase):
 
     def grow_from_one_machine(self):
         self.workstation = self.boot("n1")
-        self.admin(manual("One machine")[0])
+        self.take_recovery_key(self.admin(manual("One machine")[0]))
         self.start_work()
         (block,) = manual("From one machine to three")
         self.admin(block)
@@ -199,6 +226,12 @@ class Story(unittest.TestCase):
         self.await_voters(len(self.nodes))
         self.check_promise("the replacement")
 
+    def advance_clocks(self, days):
+        self.days += days
+        for machine in self.machines:
+            machine.write("/srv/clock.new", f"+{self.days}d")
+            (machine.root / "srv/clock.new").rename(machine.root / "srv/clock")
+
     def let_three_years_pass(self):
         """The clocks advance by less than a certificate lasts, and nobody runs a command meanwhile."""
         self.admin("; ".join(f"clusterctl job delete {job} --live cancel --yes" for job in JOBS))
@@ -212,9 +245,7 @@ class Story(unittest.TestCase):
             return ssl.cert_time_to_seconds(end)
 
         for days in range(55, 1101, 55):
-            for machine in running:
-                machine.write("/srv/clock.new", f"+{days}d")
-                (machine.root / "srv/clock.new").rename(machine.root / "srv/clock")
+            self.advance_clocks(55)
             needed = time.time() + (days + 56) * DAY
             for machine in running:
                 until(
@@ -229,80 +260,131 @@ class Story(unittest.TestCase):
         for machine in running:
             machine.sh("systemctl try-restart carillon carillon-worker")
         self.await_voters(3)
-        for host in "db1", "db2", "n3":
-            self.admin(f"""clusterctl --timeout 1m job create on-{host} --on {host} \
-                  --secret db/password=P --command 'test "$P" = {PASSWORD}'
-                clusterctl run on-{host} --wait --timeout 2m""")
+        self.check_secret_reaches("db1", "db2", "n3")
 
-    def recover(self, join):
-        _, recover, start_empty = manual("With the package", "operate/restoring.md")
-        # This shows that the mail server would have received a mail.
-        self.admin("clusterctl notification test ops@example.org")
-        self.assertIn("ops@example.org", self.mail.read_text())
-        self.admin("clusterctl job create before-the-backup --command true")
-        self.admin(manual("Taking backups", "operate/backup-and-recovery.md")[0])
-        self.admin(
-            "clusterctl job create after-the-backup --command true; clusterctl cluster check"
+    def lose_all_five_machines(self, hosts):
+        """Nothing remains but the recovery key and the backups that the cluster has sent by itself."""
+        self.admin("""clusterctl job create reads --secret db/password=P \
+              --command 'echo "$P" >>/srv/ledger'
+            clusterctl schedule create reads --job reads --every 5s""")
+        earlier = set(self.network.backups.glob("*.carillon"))
+        self.advance_clocks(2)
+
+        def new_backups():
+            return set(self.network.backups.glob("*.carillon")) - earlier
+
+        until("the leader has sent the daily backup", new_backups, 180)
+        for machine in self.machines:
+            machine.power_off()
+        self.nodes, self.machines = {}, []
+        self.workstation, *_ = [self.boot(name) for name in ("n1", "n2", "n3")]
+
+        (block,) = manual("Restoring a backup")
+        self.assertLessEqual(len(block.splitlines()), 5)
+        self.assertNotRegex(block, r"[;&<>]|\bs?cp\b")
+        self.say(
+            self.admin(
+                f"echo {self.key} | {block.replace('monday.carillon', max(new_backups()).name)}"
+            )
         )
+        until("the schedule runs with its secret", lambda: self.ledger()[PASSWORD] >= 3, 180)
+        self.await_voters(3)
+        self.say("five commands have restored the cluster")
 
-        for name in "n3", "n4", "n5":
-            self.nodes.pop(name).power_off()
+        # One host is new, and the other one turns out to have kept its disk.
+        self.boot("db1")
+        self.admin(
+            next(line for line in manual("Several machines")[0].split("\n") if "db1" in line)
+        )
+        self.network.switch_on(hosts["db2"])
+        self.check_secret_reaches("db1", "db2", "n3")
+
+    def kill_nodes(self):
         for machine in self.nodes.values():
             # Without a leader, a node cannot report its attempts, and waits for its whole drain time.
             machine.sh("""systemctl stop --no-block carillon; systemctl kill -s KILL carillon || true
                 systemctl stop carillon""")
-        self.nodes["n1"].sh(recover)
+
+    def recover(self, join):
+        # This shows that the mail server would have received a mail.
+        self.admin("clusterctl notification test ops@example.org")
+        self.assertIn("ops@example.org", self.mail.read_text())
+        self.admin(f"""printf {PASSWORD} | clusterctl secret set db/password
+            clusterctl job create before-the-backup --command true
+            {manual("Backups")[0]}
+            clusterctl job create after-the-backup --command true; clusterctl cluster check""")
+        self.backup = max(self.network.backups.glob("*.carillon")).name
+
+        for name in "n3", "n4", "n5":
+            self.nodes.pop(name).power_off()
+        self.kill_nodes()
+        self.nodes["n1"].sh(manual("Recovering from one node")[0])
         if join == self.join_by_hand:
-            self.nodes["n2"].sh(start_empty)
+            self.nodes["n2"].sh("mv /var/lib/carillon /var/lib/carillon.old")
         join("n2", "n3")
         self.await_voters(3)
-        self.admin("clusterctl job get after-the-backup")
+        self.admin("clusterctl job get after-the-backup; clusterctl release --yes")
         self.await_work()
         self.say("the recovered cluster works")
 
-    def restore_with_an_outside_authority(self):
+    def restore(self, join, key):
+        """Restores the backup from before the recovery on new machines."""
         for name in "n1", "n2", "n3":
             self.nodes.pop(name).power_off()
-        self.join_by_hand("n1", flags=None)
-        machine = self.nodes["n1"]
-        shutil.copyfile(
-            self.workstation.root / "srv/monday.carillon", machine.root / "srv/monday.carillon"
-        )
-        machine.sh(manual("With the package", "operate/restoring.md")[0])
-        self.join_by_hand("n2", "n3")
+        if join == self.join_by_hand:
+            join("n1", flags=None)
+        else:
+            self.workstation = self.boot("n1")
+        restore, *_, release = manual("Restoring a backup")[0].splitlines()
+        as_ann(self.nodes["n1"], f"echo {key} | {restore.replace('monday.carillon', self.backup)}")
+        join("n2", "n3")
         self.await_voters(3)
-        self.admin("clusterctl release --yes")
+        self.admin(release)
         jobs = self.admin("clusterctl job list -o name").split()
         self.assertEqual([job for job in jobs if "backup" in job], ["before-the-backup"])
         self.await_work()
+        self.check_secret_reaches("n3")
         self.admin("clusterctl cluster check --full --timeout 2m")
 
-    def restore_with_the_recovery_key(self):
-        old = self.nodes["n1"]
-        self.admin(f"printf {PASSWORD} | clusterctl secret set db/password")
-        self.admin("clusterctl snapshot save tuesday.carillon")
-        key = old.sh("cat /var/lib/carillon/pki/secret.key")
-        for name in "n1", "n2", "n3":
-            self.nodes.pop(name).power_off()
-        self.workstation = machine = self.boot("n1")
-        shutil.copyfile(old.root / "srv/tuesday.carillon", machine.root / "srv/monday.carillon")
-        *restore, start = manual("With the package", "operate/restoring.md")[0].splitlines()
-        self.admin("\n".join(restore))
-        self.admin(f"""sudo -u carillon sh -c 'umask 077; cd /var/lib/carillon; mkdir pki
-            cat >pki/secret.key' <<<'{key.strip()}'; {start}""")
-        self.join("n2", "n3")
-        self.admin(f"""clusterctl release --yes; clusterctl job create reads --on n3 \
-              --secret db/password=P --command 'test "$P" = {PASSWORD}'
-            clusterctl run reads --wait --timeout 2m""")
+    def begin_with_the_previous_release(self, *others):
+        self.layers = with_previous_release()
+        self.admin(
+            "clusterctl cert init pki --node n1=10.0.0.1; clusterctl secret key new pki/secret.key"
+        )
+        self.join_by_hand("n1", flags="--found")
+        self.join_by_hand(*others)
+        self.variables = """export CARILLON_ENDPOINTS=10.0.0.1:7600,10.0.0.2:7600,10.0.0.3:7600
+            export CARILLON_TLS_AUTHORITY=/srv/pki/authority.pem"""
+        self.await_voters(len(self.nodes))
 
-    def test_five_machines_a_replacement_and_three_years(self):
+    def go_back_to_the_previous_release(self):
+        install, restore = manual("Going back to 0.6.0")
+        self.kill_nodes()
+        for machine in self.nodes.values():
+            machine.sh(install)
+            self.assertEqual(machine.sh("clusterd --version"), "0.6.0\n")
+        pattern = "var/lib/carillon.new/backups/*-before-upgrade.carillon"
+        (first,) = [name for name, node in self.nodes.items() if [*node.root.glob(pattern)]]
+        restore = restore.replace("n1", first).replace("10.0.0.1", f"10.0.0.{first[1:]}")
+        for name in sorted(self.nodes, key=lambda name: name != first):
+            self.nodes[name].sh(restore if name == first else "sudo carillon-start")
+        self.workstation = self.nodes[first]
+        self.await_voters(3)
+        self.admin("clusterctl release --yes")
+
+    def test_five_machines_a_replacement_three_years_and_a_restore(self):
         self.layers = with_faked_clock()
-        self.workstation, *_ = [self.boot(name) for name in ("n1", "n2", "n3", "db1", "db2")]
-        self.assertIn("ticket=", set_up_as_in_the_manual(self.workstation))
+        machines = {name: self.boot(name) for name in ("n1", "n2", "n3", "db1", "db2")}
+        self.workstation = machines["n1"]
+        output = set_up_as_in_the_manual(self.workstation)
+        self.assertIn("ticket=", output)
+        self.take_recovery_key(output)
+        self.admin(manual("Backups")[0])
         self.await_voters(3)
         self.start_work()
         self.replace_with_one_command()
         self.let_three_years_pass()
+        self.lose_all_five_machines(machines)
 
     def test_a_cluster_that_begins_on_one_machine(self):
         self.grow_from_one_machine()
@@ -310,24 +392,42 @@ class Story(unittest.TestCase):
         self.check_promise("growing to five")
         self.upgrade(deb_of_version("9"))
         self.recover(self.join)
-        self.restore_with_the_recovery_key()
+        self.restore(self.join, self.key)
 
     def test_a_cluster_that_begins_with_the_previous_release(self):
-        self.layers = with_previous_release()
-        self.admin(
-            "clusterctl cert init pki --node n1=10.0.0.1; clusterctl secret key new pki/secret.key"
-        )
-        self.join_by_hand("n1", flags="--found")
-        self.join_by_hand("n2", "n3", "n4", "n5")
-        self.variables = """export CARILLON_ENDPOINTS=10.0.0.1:7600,10.0.0.2:7600,10.0.0.3:7600
-            export CARILLON_TLS_AUTHORITY=/srv/pki/authority.pem"""
-        self.await_voters(5)
+        self.begin_with_the_previous_release("n2", "n3", "n4", "n5")
         self.admin("clusterctl access enable")
         self.start_work()
         self.upgrade(DEB)
+        key = self.admin("clusterctl backup new-recovery-key -o name 2>/dev/null").strip()
         self.switch_off_as_leader("n3")
         self.join_by_hand("n3")
         self.await_voters(5)
         self.check_promise("the replacement")
         self.recover(self.join_by_hand)
-        self.restore_with_an_outside_authority()
+        self.restore(self.join_by_hand, key)
+
+    def test_an_open_cluster_is_closed_by_the_upgrade_and_can_go_back(self):
+        self.begin_with_the_previous_release("n2", "n3")
+        self.admin(f"""printf {PASSWORD} | clusterctl secret set db/password
+            clusterctl job create before-the-upgrade --command true""")
+        self.start_work()
+        for name, machine in self.nodes.items():
+            self.await_voters(3)
+            self.admin(f"clusterctl member drain {name} --timeout 5m")
+            said = machine.install(DEB)
+        until(
+            "the cluster is closed",
+            lambda: self.admin("clusterctl job list >/dev/null 2>&1 || echo $?") == "77\n",
+        )
+        (reset,) = re.findall(r"sudo clusterd access-reset.*", said)
+        token = self.nodes["n1"].sh(reset).split()[-1]
+        self.admin(f"""echo {token} | clusterctl login
+            clusterctl job create after-the-upgrade --command true""")
+        self.check_promise("the upgrade")
+
+        self.go_back_to_the_previous_release()
+        jobs = self.admin("clusterctl job list -o name").split()
+        self.assertEqual([job for job in jobs if "upgrade" in job], ["before-the-upgrade"])
+        self.await_work()
+        self.check_secret_reaches("n3")

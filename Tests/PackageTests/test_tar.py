@@ -100,8 +100,8 @@ class OnGlibc234(unittest.TestCase):
 
     def test_clusterctl_finds_the_bundled_rocksdb_when_it_restores_a_backup(self):
         output = self.sh(
-            """clusterctl snapshot save /backup --timeout 90s
-            clusterctl snapshot restore /backup --data /restored --name n1 --address 127.0.0.1:1"""
+            """clusterctl backup save /backup --timeout 90s
+            clusterctl backup restore /backup --data /restored --name n1 --address 127.0.0.1:1"""
         )
         self.assertIn("restored into /restored", output)
 

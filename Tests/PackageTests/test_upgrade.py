@@ -95,6 +95,14 @@ class Upgrade(unittest.TestCase):
         left = self.machine.sh("find /etc /usr /var/lib /run -iname '*carillon*'")
         self.assertEqual(left, "")
 
+    def test_a_purge_keeps_the_backups_and_a_recovery_key_that_nobody_has_taken(self):
+        self.machine.sh("clusterctl backup create")
+        kept = self.machine.sh("cd /var/lib/carillon; sha256sum backups/* pki/recovery.key")
+        self.assertIn("pki/recovery.key is kept", self.machine.sh("apt purge carillon"))
+        self.assertEqual(self.machine.sh("cd /var/lib/carillon; sha256sum */*"), kept)
+        self.machine.sh("""apt install ./carillon_*.deb; cd /var/lib/carillon
+            carillon-start --restore backups/* <pki/recovery.key; clusterctl job get kept""")
+
     def test_files_of_root_in_the_data_directory(self):
         self.machine.sh("systemctl stop carillon; chown -R root /var/lib/carillon/state")
         self.assertRegex(

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import NoReturn
 
 import backlog
+import backup
 import failover
 import hosts
 import level
@@ -30,6 +31,7 @@ RUNS = {
     "failover": failover,
     "flood": rest_flood,
     "replace": replace,
+    "backup": backup,
 }
 PROGRAMS = ("clusterd", "clusterctl", "bench")
 

@@ -10,7 +10,7 @@ from argparse import Namespace
 
 from link import Link
 from load import GIB, MIB, Failure, Nodes, kernel_bytes
-from nodes import eventually
+from nodes import Node, eventually
 from report import Report
 
 OPTIONS = {
@@ -44,13 +44,13 @@ def run(nodes: Nodes, report: Report, options: Namespace) -> None:
     nodes.endpoints = ",".join(node.address for node in survivors)
     nodes.pids = [str(node.pid) for node in survivors]
 
-    new = cluster.add_node("n4")
+    # A node replaces the member that has its name.
+    new = cluster.add_node(lost.name)
     link = Link(new.port, options.round_trip / 1000, options.link * MIB)
     new.arguments[new.arguments.index("--join") + 1] = nodes.endpoints
     new.arguments += ["--advertise", link.address]
     term = nodes.status()["term"]
-    nodes.control("member", "replace", lost.name, "n4", "--address", link.address, "--no-wait")
-    is_voter = watch(nodes, report, options, link)
+    is_voter = watch(nodes, new, report, options, link)
     nodes.stop_loads()
 
     snapshots = new.output().count("snapshot installed")
@@ -73,7 +73,7 @@ def is_consistent(nodes: Nodes) -> bool:
         return False
 
 
-def watch(nodes: Nodes, report: Report, options: Namespace, link: Link) -> bool:
+def watch(nodes: Nodes, new: Node, report: Report, options: Namespace, link: Link) -> bool:
     """Starts the load and the new node, and returns whether the node became a voter in time."""
     load = nodes.bench(
         "paced",
@@ -83,7 +83,7 @@ def watch(nodes: Nodes, report: Report, options: Namespace, link: Link) -> bool:
         interval=options.interval,
     )
     next(load)
-    new = nodes.cluster.nodes["n4"].start()
+    new.start()
     began = before = time.monotonic()
     carried, cut = 0, options.cut
     for interval in load:
@@ -92,7 +92,9 @@ def watch(nodes: Nodes, report: Report, options: Namespace, link: Link) -> bool:
             raise Failure(new.report())
         status = nodes.status()
         members = {member["name"]: member for member in status["members"]}
-        member, now = members["n4"], time.monotonic()
+        # The node joins only after the lost one has been silent for ten seconds.
+        member = next((one for one in status["members"] if one["address"] == link.address), {})
+        now = time.monotonic()
         percent = member.get("snapshotPercent", 0)
         report.row(
             seconds=round(now - began),
