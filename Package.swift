@@ -226,7 +226,11 @@ add(
         + nio, exclude: ["DESIGN.md"]),
     module(
       "Recovery",
-      ["Storage", "Journal", "Replica", "Raft", "StateMachine", "Messages", "Units"]),
+      [
+        "Certificates", "Sealing", "Storage", "Journal", "Replica", "Raft", "StateMachine",
+        "Messages",
+        "Units",
+      ]),
     module(
       "Services",
       [
@@ -234,7 +238,7 @@ add(
         "Messages", "APISchema",
         "Certificates", "Functions", "Telemetry", "Notifications", "OpenID", "Sealing", "Units",
         "YAML",
-        "Curl", deque,
+        "Curl", "Files", "Storage", "Journal", deque,
         logging,
       ]
         + nio, exclude: ["DESIGN.md"]),
@@ -283,8 +287,9 @@ add(
       [
         "APISchema", "Certificates", "Control", "Cron", "Files", "Functions", "JSONSchema",
         "JobImport", "Messages",
-        "Recovery", "Sandbox", "StateMachine", "Units", "Worker", arguments,
-      ]),
+        "Client", "GRPC", "Recovery", "Sandbox", "Sealing", "StateMachine", "Units", "Worker",
+        arguments,
+      ] + nio),
     program(
       "clusterd",
       [

@@ -23,6 +23,7 @@ public import Units
 /// | 5 | machine version u32 |
 /// | 6 | totals: count u16, each: length u8, name, u64 |
 /// | 7 | `SnapshotManifest.encoded()`: position, members, digest, files |
+/// | 8 | optional: the cluster's private keys, as `RecoveryKey.seal` encrypts them |
 public struct BackupHeader: Hashable, Sendable {
   /// The number of objects of one type in the state.
   public struct Total: Hashable, Sendable {
@@ -53,6 +54,8 @@ public struct BackupHeader: Hashable, Sendable {
   /// This prefix plus a key id names the total that counts the secrets sealed with that key.
   public static let secretKeyPrefix = "secrets."
   public var manifest: SnapshotManifest
+  /// Empty if the cluster had no recovery key.
+  public var sealedKeys: Bytes = []
 
   public static let formatVersion: UInt32 = 1
   /// The maximum size of all fields together, in bytes.
@@ -112,6 +115,7 @@ public struct BackupHeader: Hashable, Sendable {
     }
     append(6, list)
     append(7, manifest.encoded())
+    if !sealedKeys.isEmpty { append(8, sealedKeys) }
     var bytes = BackupHeader.magic
     bytes.append(littleEndian: BackupHeader.formatVersion)
     bytes.append(littleEndian: UInt32(fields.count))
@@ -173,6 +177,7 @@ public struct BackupHeader: Hashable, Sendable {
       last = tag
     }
     try self.init(fields)
+    sealedKeys = Bytes(fields[8] ?? [])
   }
 
   private init(_ fields: [UInt16: ArraySlice<UInt8>]) throws(DecodingFailure) {

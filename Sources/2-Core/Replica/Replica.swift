@@ -171,6 +171,7 @@ public struct Replica: Sendable {
     case .join(let call, let request): join(call, request)
     case .changeMembers(let call, let change): changeMembers(call, change)
     case .transferLeadership(let target): transferLeadership(to: target)
+    case .consentToRaise: leadership.consent = now
     case .backup(let id): snapshots.backups.append(id)
     case .checkpointMade(let id, let isMade): checkpointMade(id, isMade)
     case .snapshotSent(let peer, let position): snapshotSent(to: peer, position)

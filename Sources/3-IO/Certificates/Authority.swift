@@ -54,6 +54,34 @@ struct Authority: Sendable {
     }
   }
 
+  /// Returns the certificate of a CA with another key, and the same CA as this one signs it. The name stays,
+  /// because only then does the second certificate not count toward a path's length (RFC 5280, section 6.1.4).
+  func successor(with next: PrivateKey, days: Int, at now: Instant) throws(CertificateProblem)
+    -> (own: ParsedCertificate, link: ParsedCertificate)
+  {
+    let key = try signingKey()
+    do {
+      let old = try ParsedCertificate.fields(of: certificate.der)
+      let oldKey =
+        try old.extensions.subjectKeyIdentifier ?? SubjectKeyIdentifier(hash: old.publicKey)
+      // Both begin with this CA, so that a node whose clock is ahead cuts no machine off.
+      let start = min(now, certificate.start + Authority.backdating)
+      let days = days + Int((now - start).microseconds / 86_400_000_000)
+      let own = try Authority.signOwn(old.subject, next, days: days, at: start)
+      var extensions = try ParsedCertificate.fields(of: own.der).extensions
+      try extensions.append(
+        Certificate.Extension(
+          AuthorityKeyIdentifier(keyIdentifier: oldKey.keyIdentifier), critical: false))
+      let link = try Authority.sign(
+        old.subject, next.key.publicKey, extensions, issuer: old.subject, with: key.key,
+        from: own.start,
+        to: own.end)
+      return (own, link)
+    } catch {
+      throw CertificateProblem("cannot create the certificate authority (CA): \(error)")
+    }
+  }
+
   private static func signOwn(
     _ name: DistinguishedName, _ key: PrivateKey, days: Int = Authority.maxDays, at now: Instant
   ) throws -> ParsedCertificate {

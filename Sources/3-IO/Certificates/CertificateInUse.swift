@@ -94,15 +94,15 @@ public struct CertificateInUse: Hashable, Sendable {
     }
   }
 
-  public func remedy(for node: String, at now: Instant) -> String {
+  public func remedy(at now: Instant) -> String {
     guard start <= now else { return "check the system clock" }
     return switch use {
-    case .node: "run 'clusterctl cert renew pki \(node)', and copy the new files to the node"
+    case .node: "renew it with its issuer, or let the nodes renew it: 'clusterctl cert import pki'"
     case .intermediate:
       "have its issuer renew it, and replace it in the certificate file of every node"
     case .authority:
       """
-      run 'clusterctl cert renew pki ca' or have its issuer renew it, then copy the new \
+      run 'clusterctl cert replace'; if it is an outside CA, have it renewed, and copy the new \
       authority.pem to every node and client
       """
     case .console, .consoleIntermediate:
@@ -117,6 +117,6 @@ public struct CertificateInUse: Hashable, Sendable {
   /// Returns a warning with a remedy, or nil if no action is needed.
   public func warning(of node: String, at now: Instant) -> String? {
     guard urgency(at: now) > .fine else { return nil }
-    return "\(sentence(of: node, at: now)): \(remedy(for: node, at: now))"
+    return "\(sentence(of: node, at: now)): \(remedy(at: now))"
   }
 }

@@ -72,6 +72,11 @@ public struct CertificateSet: Hashable, Sendable {
       + trusted.suffix(1).map { CertificateInUse(.authority, $0) }
   }
 
+  /// Creates the set of a client that has no certificate.
+  public init(trusting authority: ParsedCertificate) {
+    (authorities, chain, key, path) = ([authority], [], [], [])
+  }
+
   private static func checkNoneIsNeeded(
     _ files: CertificateFiles, node: String?
   ) throws(CertificateProblem) {

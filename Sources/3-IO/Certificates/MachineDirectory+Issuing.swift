@@ -41,18 +41,28 @@ extension MachineDirectory {
     try issue(to: holder(name, hosts), key: key.key, at: now)
   }
 
-  /// Gives this node a new certificate if it has none, or if its own is due or lacks one of its hosts.
-  /// That needs no other node, so a cluster that was switched off for years returns by itself.
+  /// Gives this node a new certificate if it has none, or if its own is due, lacks one of its hosts or is
+  /// from a replaced CA. That needs no other node, so a cluster that was off for years returns by itself.
   public func renew(node name: String, hosts: [String], at now: Instant) throws(CertificateProblem)
   {
-    guard has(.authorityKey) else { return }
+    try publishAuthority()
+    guard let issuer = try authority()?.certificate else { return }
     let old = (try? read(.certificate)).flatMap {
       try? ParsedCertificate.all(inPEM: $0, of: "").first
     }
-    if let old, !MachineDirectory.isDue(old, at: now), hosts.allSatisfy(old.covers) { return }
+    if let old, old.isIssued(by: issuer), hosts.allSatisfy(old.covers),
+      !MachineDirectory.isDue(old, at: now) || old.end == issuer.end
+    {
+      return
+    }
     let key = try PrivateKey(reading: path(of: .key)).key.publicKey
+    // The certificate of an imported CA may have names that only the clients know.
+    let kept = (old?.hosts ?? []).filter {
+      !hosts.contains($0) && MachineDirectory.isValid(host: $0)
+    }
     // The cluster knows this key under one name, so another name must fail when the files are read.
-    try write(issue(to: holder(old?.node ?? name, hosts), key: key, at: now), to: .certificate)
+    let holder = try holder(old?.node ?? name, Array((hosts + kept).prefix(90)))
+    try write(issue(to: holder, key: key, at: now), to: .certificate)
   }
 
   /// Whether a certificate can name the host.
@@ -70,14 +80,14 @@ extension MachineDirectory {
   private func issue(to holder: Holder, key: Certificate.PublicKey, at now: Instant)
     throws(CertificateProblem) -> Bytes
   {
-    let signer = try PrivateKey(reading: path(of: .authorityKey))
-    let all = try ParsedCertificate.all(
-      inPEM: FileSystem.read(files.authority), of: files.authority)
-    guard let own = all.first(where: signer.belongs) else {
-      throw CertificateProblem("\(path(of: .authorityKey)) does not match \(files.authority)")
+    guard let own = try authority() else {
+      throw CertificateProblem("\(path(of: .authorityKey)) is missing")
     }
     // It begins with the CA, so that a node whose clock is ahead is not cut off.
-    return try Authority(own, key: signer)
-      .issue(for: holder, key: key, from: own.start, to: now + MachineDirectory.lifetime).pem
+    let made = try Authority(own.certificate, key: own.key)
+      .issue(
+        for: holder, key: key, from: own.certificate.start, to: now + MachineDirectory.lifetime)
+    // `clusterctl login` asks its user to confirm the CA, which it expects last.
+    return ([made] + own.links + [own.certificate]).flatMap(\.pem)
   }
 }

@@ -7,26 +7,33 @@ public import Units
 public struct MachineDirectory: Hashable, Sendable {
   public enum File: String, Sendable, CaseIterable {
     case authority = "authority.pem"
+    /// The text of an `OwnAuthority`, from which a node derives the other certificate files.
     case authorityKey = "authority.key"
+    /// The CAs that a node accepts: the present one and its predecessors.
+    case trusted = "trusted.pem"
     case certificate = "certificate.pem"
     case key = "key.pem"
     case secretKeys = "secret.key"
-    /// What the machine remembers for its later starts. It is written last, and marks it as enrolled.
+    /// The record that the machine keeps for its later starts. It is written last, and marks it as enrolled.
     case record = "machine.json"
     /// The founder's token, if it has not been saved as a login.
     case adminToken = "admin.token"
-    /// The hash of that token. A node serves no call until it has enabled access control with it.
+    /// A new cluster's recovery key, until the founder has taken it away.
+    case recoveryKey = "recovery.key"
+    /// The hash of the founder's token. A node serves no call until it has enabled access control with it.
     case founding
   }
 
   public let path: String
 
-  /// A CA lasts so long because every client has a copy of its certificate.
-  private static let authorityDays = 36_500
-
   public init(data: String) { path = data + "/pki" }
 
   public var files: CertificateFiles { CertificateFiles(directory: path) }
+
+  public var nodeFiles: CertificateFiles {
+    CertificateFiles(
+      authority: path(of: .trusted), certificate: path(of: .certificate), key: path(of: .key))
+  }
 
   public func path(of file: File) -> String { "\(path)/\(file.rawValue)" }
 
@@ -38,7 +45,8 @@ public struct MachineDirectory: Hashable, Sendable {
   }
 
   public func write(_ content: Bytes, to file: File) throws(CertificateProblem) {
-    let isSecret = file != .authority && file != .certificate
+    let isSecret = ![.authority, .trusted, .certificate].contains(file)
+    try FileSystem.makeDirectory(path)
     try FileWrite(path: path(of: file), content: content, isSecret: isSecret).run()
   }
 
@@ -55,13 +63,53 @@ public struct MachineDirectory: Hashable, Sendable {
   /// Creates a CA and the founder's key, unless an earlier attempt has done so.
   public func createAuthority(at now: Instant) throws(CertificateProblem) {
     if !has(.key) { try write(PrivateKey().text, to: .key) }
-    guard !has(.authority) || !has(.authorityKey) else { return }
-    let key = try PrivateKey()
-    let authority = try Authority(key: key, days: MachineDirectory.authorityDays, at: now)
-    try remove(.certificate)
-    try remove(.authority)
-    try write(key.text, to: .authorityKey)
-    try write(authority.certificate.pem, to: .authority)
+    if !has(.authorityKey) { try write(OwnAuthority(at: now).text, to: .authorityKey) }
+    try publishAuthority()
+  }
+
+  /// Returns nil unless this node has the key of its cluster's CA.
+  public func authority() throws(CertificateProblem) -> OwnAuthority? {
+    guard let text = try read(.authorityKey) else { return nil }
+    return try OwnAuthority(text: text, of: path(of: .authorityKey))
+  }
+
+  /// Stores a CA, unless the node already has that one or a later one.
+  public func store(_ new: OwnAuthority) throws(CertificateProblem) {
+    if let old = try? authority(), !new.supersedes(old) { return }
+    try write(new.text, to: .authorityKey)
+  }
+
+  /// Whether this directory belongs to the cluster of one of these CAs.
+  public func continues(_ others: [ParsedCertificate]) -> Bool {
+    let own =
+      (try? authority())?.trusted
+      ?? (try? ParsedCertificate.all(inPEM: read(.authority) ?? [], of: ""))
+    return (own ?? []).contains { one in others.contains { $0.subject == one.subject } }
+  }
+
+  /// Keeps the key of a node whose outside CA has been imported.
+  public func adoptKey(of set: CertificateSet) throws(CertificateProblem) {
+    try write(set.key, to: .key)
+    try write(set.chain.flatMap(\.pem), to: .certificate)
+  }
+
+  /// A node that has just enrolled lacks the CA's key until it has joined.
+  func publishAuthority() throws(CertificateProblem) {
+    let own = try authority()
+    let stored = try read(.authority)
+    guard let present = own?.certificate.pem ?? stored else { return }
+    for (content, file) in [
+      (own?.trusted.flatMap(\.pem) ?? present, File.trusted), (present, .authority),
+    ]
+    where try read(file) != content {
+      try write(content, to: file)
+    }
+  }
+
+  /// Deletes the keys of a cluster that was never founded, because the node has joined another instead.
+  public func abandonFounding() throws(CertificateProblem) {
+    guard has(.founding) else { return }
+    for file in [File.secretKeys, .recoveryKey, .adminToken, .founding] { try remove(file) }
   }
 
   // MARK: Enrolling
@@ -85,16 +133,20 @@ public struct MachineDirectory: Hashable, Sendable {
   public func adopt(_ ticket: ContentHash, certificate: Bytes, authority: Bytes, record: Bytes)
     throws(CertificateProblem)
   {
-    if try read(.authority) != authority {
+    // A CA keeps its name when it is replaced.
+    let names = [try read(.authority), authority].map {
+      (try? ParsedCertificate.all(inPEM: $0 ?? [], of: ""))?.first?.subject
+    }
+    if names[0] != names[1] {
       // These belong to another cluster, whose backups may still need its key.
       let suffix = ".before-\(ticket.description.suffix(8))"
-      for file in [File.authorityKey, .secretKeys] where has(file) {
+      for file in [File.authorityKey, .secretKeys, .recoveryKey] where has(file) {
         guard unsafe rename(path(of: file), path(of: file) + suffix) == 0 else {
           throw FileSystem.problem(path(of: file), "cannot be renamed", errno)
         }
       }
     }
-    try remove(.founding)
+    for file in [File.adminToken, .founding, .authorityKey, .trusted] { try remove(file) }
     try write(authority, to: .authority)
     try write(FileSystem.read(pendingKey(for: ticket)), to: .key)
     try write(certificate, to: .certificate)

@@ -183,8 +183,13 @@ package import Units
       handle.response.isTooLarge = handle.response.body.count > handle.maxBodyBytes
       return handle.stopsAtBody || handle.response.isTooLarge ? 0 : count
     }
-    unsafe set(CURLOPT_HEADERFUNCTION) { _, _, count, context in
+    unsafe set(CURLOPT_HEADERFUNCTION) { buffer, _, count, context in
       guard let handle = unsafe CurlHandle.from(context) else { return 0 }
+      let line = unsafe String(
+        decoding: UnsafeRawBufferPointer(start: buffer, count: count), as: UTF8.self)
+      if line.prefix(5).lowercased() == "etag:" {
+        handle.response.entityTag = line.dropFirst(5).filter { !$0.isWhitespace }
+      }
       handle.response.headerBytes += count
       handle.response.isTooLarge = handle.response.headerBytes > CurlResponse.maxBytes
       return handle.response.isTooLarge ? 0 : count

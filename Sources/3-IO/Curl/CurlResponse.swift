@@ -16,6 +16,7 @@ package struct CurlResponse {
   /// The delay that a Retry-After header requests, or 0.
   package var retryAfterSeconds = 0
   package var body = Bytes()
+  var entityTag = ""
   var headerBytes = 0
   /// Whether the transfer was aborted because the response exceeded `maxBytes`.
   package var isTooLarge = false

@@ -34,6 +34,27 @@ public struct KeyFile: Sendable {
     ]
   }
 
+  /// Returns a node's key file with the keys that follow its last one in another node's file. Earlier keys
+  /// are not copied, so a key that was deleted after a rotation does not return.
+  public static func merging(_ other: Bytes, into own: Bytes) -> Bytes {
+    func keys(_ file: Bytes) -> [Bytes] {
+      file.split(separator: UInt8(ascii: "\n")).map(keyText).filter {
+        Base64.decode($0[...])?.count == SecretKey.size
+      }
+    }
+    let (mine, theirs) = (keys(own), keys(other))
+    let start = mine.last.map { (theirs.lastIndex(of: $0) ?? theirs.count) + 1 } ?? 0
+    let added = theirs.dropFirst(start).filter { !mine.contains($0) }.prefix(
+      max(0, maxKeys - mine.count))
+    let end = [UInt8(ascii: "\n")]
+    return own + (added.isEmpty || own.isEmpty || own.last == end[0] ? [] : end)
+      + added.flatMap { $0 + end }
+  }
+
+  private static func keyText(_ line: ArraySlice<UInt8>) -> Bytes {
+    line.prefix { $0 != UInt8(ascii: "#") }.filter { !" \t\r".utf8.contains($0) }
+  }
+
   /// Appends a random key, creating the file if it is missing. The file is modified in place,
   /// because a running handler could see a replacement if only the file itself is hidden.
   public func addKey() throws(KeyProblem) -> KeyID {
@@ -78,7 +99,7 @@ public struct KeyFile: Sendable {
     for line in try contents().split(
       separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
     {
-      let text = line.prefix { $0 != UInt8(ascii: "#") }.filter { !" \t\r".utf8.contains($0) }
+      let text = KeyFile.keyText(line)
       if text.isEmpty {
         lines.append((nil, line.isEmpty))
       } else if let bytes = Base64.decode(text[...]), bytes.count == SecretKey.size {

@@ -133,6 +133,12 @@ public final class BackupWriter {
     }
   }
 
+  /// Writing a large backup in one burst at its end would delay the log's writes to the same disk.
+  public func sync() throws(StorageError) {
+    try file.sync()
+    file.dropCache()
+  }
+
   /// Completes the backup and renames the file to `path`. Returns the backup's header and size.
   public func finish(
     progress: (UInt64, UInt64) -> Void
@@ -157,6 +163,31 @@ public final class BackupWriter {
     try Failpoint.hit(.backupRenamed, path)
     try System.syncDirectory(System.parent(path))
     return (header, checker.count)
+  }
+}
+
+/// The bytes of a backup of a checkpoint, up to its trailer.
+public struct BackupContents: Sendable {
+  private var header: Bytes?
+  private let reader: SnapshotReader
+  private var position = (file: 0, offset: UInt64(0))
+
+  public init(header: Bytes, _ reader: SnapshotReader) {
+    (self.header, self.reader) = (header, reader)
+  }
+
+  /// Returns the next piece, or nil at the end.
+  public mutating func next() throws(StorageError) -> Bytes? {
+    if let header = header.take() { return header }
+    let files = reader.manifest.files
+    while position.file < files.count, position.offset >= files[position.file].size {
+      position = (position.file + 1, 0)
+    }
+    guard position.file < files.count else { return nil }
+    let piece = try reader.chunk(
+      file: position.file, offset: position.offset, maxBytes: SnapshotReader.chunkLimit)
+    position.offset += UInt64(piece.count)
+    return piece.isEmpty ? nil : piece
   }
 }
 

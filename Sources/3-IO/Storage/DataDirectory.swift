@@ -17,6 +17,7 @@ public import Units
 ///     origin           the source of restored or recovered data, for operators
 ///     before-recovery-N/   the data that a recovery replaced
 ///     pki/                 the node's certificate and keys, which outlast the other files
+///     backups/             the node's daily backups, which do so too
 public struct DataDirectory: ~Copyable {
   public let path: String
   public internal(set) var identity: NodeIdentity
@@ -106,7 +107,7 @@ public struct DataDirectory: ~Copyable {
       }
     }
     let own = [
-      "LOCK", "identity.tmp", "lost+found", "reserve", "members", "members.tmp", "pki",
+      "LOCK", "identity.tmp", "lost+found", "reserve", "members", "members.tmp", "pki", "backups",
     ]
     let others = try System.list(path).filter { !own.contains($0) }
     if others.contains("log") || others.contains("state") {

@@ -159,7 +159,7 @@ extension DataDirectory {
         path: path,
         advice: advice)
     }
-    let own = ["LOCK", "lost+found", "pki", StagedDirectory.folder]
+    let own = ["LOCK", "lost+found", "pki", "backups", StagedDirectory.folder]
     if let first = try System.list(path).first(where: { !own.contains($0) }) {
       throw StorageError(
         code: .foreign, what: "expected an empty directory, but found '\(first)' in", path: path,

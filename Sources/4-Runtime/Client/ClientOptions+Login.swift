@@ -54,7 +54,7 @@ extension ClientOptions {
 }
 
 extension Login {
-  fileprivate var authorities: [ParsedCertificate] {
+  var authorities: [ParsedCertificate] {
     authority.flatMap { try? ParsedCertificate.all(inPEM: FileSystem.read($0), of: $0) } ?? []
   }
 }

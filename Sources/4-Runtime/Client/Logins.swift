@@ -68,6 +68,18 @@ package struct Logins: Sendable {
     }
   }
 
+  /// Makes the logins to a cluster trust only its new CA.
+  package func replace(_ old: [ParsedCertificate], with new: [ParsedCertificate])
+    throws(CertificateProblem)
+  {
+    func isAffected(_ login: Login) -> Bool { login.authorities.contains(where: old.contains) }
+    guard try read().contains(where: isAffected) else { return }
+    let file = try keep(new)
+    try update { logins in
+      for index in logins.indices where isAffected(logins[index]) { logins[index].authority = file }
+    }
+  }
+
   /// Saves CA certificates next to the logins, and returns the path of the file.
   package func keep(_ authorities: [ParsedCertificate]) throws(CertificateProblem) -> String {
     let file =

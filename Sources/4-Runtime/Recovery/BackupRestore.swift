@@ -1,6 +1,8 @@
+internal import Certificates
 internal import Journal
 internal import Messages
 internal import Raft
+public import Sealing
 internal import StateMachine
 internal import Storage
 public import Units
@@ -21,6 +23,8 @@ public struct BackupRestore: Sendable {
   /// Whether the cluster starts on hold, so that no schedule fires and no work is assigned until an
   /// operator releases it.
   public var holds: Bool
+  /// Opens the cluster's private keys in the backup. Without it, the node makes new ones.
+  public var recoveryKey: RecoveryKey?
   package var logSize = LogSize.usual
 
   public init(
@@ -57,6 +61,7 @@ public struct BackupRestore: Sendable {
     // Verify all checksums before touching the directory. The files' checksums are verified again
     // as the files are written.
     let report = try Backups.verify(backup) { done, all in progress(done, 2 * all) }
+    let keys = try privateKeys(in: report)
     let last = LogPosition(term: report.term, index: report.index)
     // Reject an impossible index before anything is created.
     _ = try Continuation(
@@ -68,8 +73,8 @@ public struct BackupRestore: Sendable {
       var origin = Origin(
         cause: "restore", cluster: report.cluster, last: last, continuation: continuation,
         done: clock, note: note, more: [("backup", backup), ("taken_time", "\(report.taken)")])
-      // A backup has no private keys, so the node creates a new CA at its first start.
       if hadOwnCA { origin.more.append(("authority", "own")) }
+      if let keys { try store(keys) }
       _ = try onDisk { () throws(StorageError) in
         try target.commit(staged, as: continuation.identity, origin: origin.text)
       }
@@ -78,6 +83,31 @@ public struct BackupRestore: Sendable {
       target.discard(staged)
       throw error
     }
+  }
+
+  private func privateKeys(in report: BackupReport) throws(RecoveryFailure) -> Internal.PrivateKeys?
+  {
+    guard let recoveryKey else { return nil }
+    guard !report.sealedKeys.isEmpty else {
+      throw RecoveryFailure(
+        .data, "the backup \(backup) contains no keys, because its cluster had no recovery key",
+        advice: "restore it without one; nothing was changed")
+    }
+    do { return try Internal.PrivateKeys(decoding: recoveryKey.open(report.sealedKeys)) } catch {
+      throw RecoveryFailure(
+        .data, "cannot open the keys in \(backup): \(error)",
+        advice: "check the recovery key and the backup; nothing was changed")
+    }
+  }
+
+  /// Runs before the data is activated, so that a node never starts with only one of the two.
+  private func store(_ keys: Internal.PrivateKeys) throws(RecoveryFailure) {
+    let machine = MachineDirectory(data: directory)
+    do {
+      for file in [MachineDirectory.File.record, .certificate, .key] { try machine.remove(file) }
+      if !keys.secrets.isEmpty { try machine.write(keys.secrets, to: .secretKeys) }
+      if !keys.authority.isEmpty { try machine.write(keys.authority, to: .authorityKey) }
+    } catch { throw RecoveryFailure(.disk, error.description) }
   }
 
   private func fill(

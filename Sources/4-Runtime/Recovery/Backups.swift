@@ -65,6 +65,8 @@ public struct BackupReport: Hashable, Sendable {
       String($0.name.dropFirst(prefix.count))
     }
   }
+  /// The cluster's private keys, encrypted for its recovery key. Empty if it had none.
+  public var sealedKeys: Bytes
   public var files: [File]
   /// The damage that was found. Empty if all checksums match.
   public var damages: [Damage]
@@ -89,7 +91,7 @@ public struct BackupReport: Hashable, Sendable {
     }
     files = BackupReport.files(header, damages)
     self.damages = damages.map { Damage(part: $0.part, range: $0.range, reason: $0.reason) }
-    totalList = header.totals
+    (totalList, sealedKeys) = (header.totals, header.sealedKeys)
   }
 
   init(_ path: String, _ checker: BackupChecker, _ damages: [BackupDamage]) throws(RecoveryFailure)
@@ -120,6 +122,11 @@ public struct BackupReport: Hashable, Sendable {
 
 /// Reads and checks backup files.
 public enum Backups {
+  /// Whether a backup contains the cluster's keys. It reads only the header.
+  public static func hasKeys(_ path: String) -> Bool {
+    (try? BackupFile(path: path))?.header.sealedKeys.isEmpty == false
+  }
+
   /// Reads the whole file at `path` and verifies every checksum in it.
   ///
   /// - Throws: A failure of kind `missing` if there is no such file, or `data` if even the header

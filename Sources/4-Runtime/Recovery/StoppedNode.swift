@@ -315,7 +315,7 @@ public struct QuorumRecovery: Sendable {
         staged, continuation,
         RecoveryRecord(
           cause: .quorumLoss, from: report.cluster, last: last, done: clock, note: note,
-          member: member, holds: false),
+          member: member, holds: true),
         logSize, progress)
     } catch {
       stoppedNode.directory.discard(staged)

@@ -1,3 +1,4 @@
+internal import Certificates
 internal import Cron
 internal import GRPC
 internal import Messages
@@ -289,8 +290,13 @@ extension ClusterService {
     result.workersBusy = UInt32(min(busy ?? 0, own.workerSlots))
     result.slowTurns = own.slowTurnCauses.map { Count(name: $0.cause, count: $0.count) }
     result.certificateEndTime = own.certificateEnd
-    result.certificates = own.certificates.map(CertificateTerm.init)
+    // A certificate that renews itself matters only if that has failed.
+    result.certificates = own.certificates.filter {
+      $0.use != .node || !context.node.hasOwnAuthority
+        || $0.urgency(at: context.node.wallClock) > .fine
+    }.map(CertificateTerm.init)
     result.transport = ClusterService.describe(own.transport)
+    result.insecure = context.node.options.isInsecure
     result.consoleUrl = context.node.consoleURL
     if case .candidate = own.role { result.role = .candidate }
     return result

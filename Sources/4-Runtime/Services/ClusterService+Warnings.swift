@@ -15,7 +15,7 @@ extension ClusterService {
       warn(
         .clusterHeld,
         """
-        the cluster was restored from a backup taken at \(since) and is on hold: no schedules \
+        the cluster was restored to its state at \(since) and is on hold: no schedules \
         fire and no executions start until you run 'clusterctl release'
         """)
     }
@@ -29,6 +29,7 @@ extension ClusterService {
         """
           + olderNodes.joined(separator: ", "))
     }
+    if let text = node.upgradeObstacle { warn(.upgradeIncomplete, text.withoutNUL) }
     if own.isDisputed {
       warn(
         .stateDisputed, about: [ownName],

@@ -17,6 +17,13 @@ struct MaintenanceService {
         call.fail(error, at: node.appliedPosition)
       }
     }
+    node.serve(into: &router, Methods.MaintenanceService.createBackup, .leader) { call in
+      do throws(Failure) {
+        try diagnosis.backups.create(try CreateBackupRequest(decoding: call.request), call)
+      } catch {
+        call.fail(error, at: node.appliedPosition)
+      }
+    }
     node.serve(into: &router, Methods.MaintenanceService.diagnose, .local) { call in
       do throws(Failure) {
         try diagnosis.start(try DiagnoseRequest(decoding: call.request), call)

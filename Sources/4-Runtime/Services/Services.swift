@@ -11,9 +11,13 @@ public enum Services {
   public static func register(on node: Node, into router: inout Router) {
     node.clientFailure = { [unowned node] in $0.failure($0.sentence(namingPeopleIn: node.access)) }
     let context = ServiceContext(node: node)
+    let backups = BackupKeeper(node)
+    let upgrade = UpgradeGate(node, backups)
     let diagnosis = Diagnosis(
       node: node, probe: HostProbe(node: node), buckets: BucketTransfers(node, patience: 3),
-      hookRejections: context.hookRejections, machines: context.machines)
+      hookRejections: context.hookRejections, machines: context.machines, backups: backups,
+      upgrade: upgrade)
+    upgrade.watch { done in diagnosis.askMembers(nil) { members, _ in done(members) } }
     JobService(context: context).register(into: &router)
     ScheduleService(context: context).register(into: &router)
     ExecutionService(context: context).register(into: &router)

@@ -18,6 +18,7 @@ struct SettingsService {
       guard let request = try? UpdateSettingsRequest(decoding: body) else { return nil }
       guard !version.follows(.extendedSettings) else {
         try request.settings?.logBucket?.check()
+        try request.settings?.backups?.check(at: "settings.backups")
         try Checks.masking(
           rules: request.settings?.redactionRules ?? [], at: "settings.redaction_rules")
         return nil
@@ -48,9 +49,13 @@ extension LogBucket {
     do { if !url.isEmpty { _ = try BucketClient.parse(url) } } catch {
       throw .field("settings.log_bucket.url", .fieldInvalid, error.message)
     }
+    try LogBucket.check(region: region, at: "settings.log_bucket.region")
+  }
+
+  static func check(region: String, at path: String) throws(Failure) {
     let isPlain = region.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || $0 == "-") }
     guard !isPlain || region.count > 64 else { return }
-    throw .field("settings.log_bucket.region", .fieldInvalid, "use a name such as eu-west-1")
+    throw .field(path, .fieldInvalid, "use a name such as eu-west-1")
   }
 }
 

@@ -68,8 +68,9 @@ struct CheckCommand: AsyncParsableCommand {
       }
     }
     // A start makes or receives the file in the machine's own directory.
-    let isOwn = settings.options.keyFile == settings.options.machineDirectory?.path(of: .secretKeys)
-    if let path = settings.options.keyFile, !isOwn, let problem = KeyRing(reading: path).problem {
+    if let path = settings.options.keyFile, !settings.options.ownsKeyFile,
+      let problem = KeyRing(reading: path).problem
+    {
       Daemon.warn("\(name) cannot decrypt secrets: \(problem)")
     }
     if settingsOnly { return "the settings of \(name) are valid" }

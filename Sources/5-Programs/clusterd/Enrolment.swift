@@ -6,7 +6,7 @@ import NIOPosix
 import Sandbox
 import Units
 
-/// What an enrolled machine remembers for its later starts. Its settings override these values.
+/// The record that an enrolled machine keeps for its later starts. Its settings override these values.
 struct MachineRecord {
   var name: String
   /// A node's own address.
@@ -15,7 +15,7 @@ struct MachineRecord {
   var endpoints: [Address] = []
   /// The hash of the ticket, so that repeating the command that contains it does nothing.
   var ticket = ""
-  /// What a worker that enrolled with a login has asked for, so that it notices changed flags.
+  /// The request of a worker that enrolled with a login, so that it notices changed flags.
   var request = ""
 
   var encoded: Bytes {
@@ -100,13 +100,19 @@ struct Enrolment {
   }
 
   /// Replaces a worker's certificate if it is due. An expired one is replaced too.
-  func renewIfDue() async throws {
+  /// - Parameter checksAuthority: whether to ask even if it is not due, because the CA may have been replaced.
+  func renewIfDue(checksAuthority: Bool = false) async throws {
     let own = try? ParsedCertificate.all(inPEM: directory.read(.certificate) ?? [], of: "").first
-    if let own, !MachineDirectory.isDue(own, at: HostFiles.wallClock()) { return }
+    let isDue = own.map { MachineDirectory.isDue($0, at: HostFiles.wallClock()) } ?? true
+    guard isDue || checksAuthority else { return }
     let answer: EnrolResponse = try await call(
       Methods.AccessService.enrol, EnrolRequest(publicKey: try directory.publicKey()),
       try Self.options(trusting: directory.files.authority))
+    let authority = Bytes(answer.authority.utf8)
+    guard try isDue || directory.read(.authority) != authority else { return }
+    // The new certificate is valid under both CAs, so it comes first.
     try directory.write(Bytes(answer.certificate.utf8), to: .certificate)
+    try directory.write(authority, to: .authority)
   }
 
   private func redeem(_ ticket: AccessToken, trusting file: String, as record: MachineRecord)
@@ -126,7 +132,7 @@ struct Enrolment {
     record.endpoints = addresses
     try directory.adopt(
       ticket.hash, certificate: Bytes(answer.certificate.utf8),
-      authority: try FileSystem.read(file),
+      authority: Bytes(answer.authority.utf8),
       record: record.encoded)
   }
 

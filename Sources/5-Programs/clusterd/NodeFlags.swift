@@ -79,13 +79,6 @@ struct NodeFlags: ParsableArguments {
   @Flag(help: "Exit once the ticket of --ticket-stdin has been redeemed.")
   var enrolOnly = false
 
-  @Flag(
-    help: """
-      If this node was removed from its cluster or stopped participating, move its data aside \
-      and join again as a new member.
-      """)
-  var rejoin = false
-
   @Option(
     help: ArgumentHelp(
       "Enable TLS with the certificate.pem, key.pem and authority.pem in this directory.",

@@ -126,7 +126,7 @@ struct NodeService: Service {
     options.hidesKeys = settings.hasKeys
     if settings.options.machineDirectory != nil {
       options.hidden += Logins.hiddenDirectory
-      options.requiresHiding = !settings.toleratesExposure
+      options.requiresHiding = !settings.toleratesExposure && settings.hasKeys
     }
     var client = ClientOptions()
     if let credentials = node.credentials {

@@ -12,33 +12,51 @@ import Units
 
 /// Gives a node the credentials of a closed cluster: it makes them as the founder, or enrols.
 extension NodeSettings {
-  /// Whether the node will make or receive its credentials, or has done so. A node with other data keeps
-  /// running as it did.
-  static func usesMachineDirectory(_ options: NodeOptions, hasTicket: Bool) -> Bool {
-    hasTicket || MachineDirectory(data: options.dataDirectory).has(.record)
-      || !options.isInsecure && StartCheck(options).isEmpty || needsNewAuthority(options)
+  /// The reason why a node with data, but without certificates, creates a CA.
+  private enum Beginning {
+    /// The data is a backup that has just been restored, so the node founds a cluster with it.
+    case restored
+    /// The node is the only member of an earlier release's cluster. Any local user could join that.
+    case upgraded
   }
 
-  /// Whether the data is a restored backup of a cluster with its own CA, and the node has no other.
-  private static func needsNewAuthority(_ options: NodeOptions) -> Bool {
-    guard options.tls == nil || options.tls?.ownHosts != nil,
-      !MachineDirectory(data: options.dataDirectory).has(.record),
-      let origin = HostFiles.contents(options.dataDirectory + "/origin", limit: 64 << 10)
-    else { return false }
-    return (try? JSON(parsing: origin))?["authority"]?.text == "own"
+  private var beginning: Beginning? {
+    let (data, check) = (options.dataDirectory, StartCheck(options))
+    guard !MachineDirectory(data: data).has(.record), !check.isEmpty else { return nil }
+    let origin = HostFiles.contents(data + "/origin", limit: 64 << 10).flatMap {
+      try? JSON(parsing: $0)
+    }
+    guard let count = check.memberCount else {
+      let isRestored = origin?["cause"]?.text == "restore"
+      return isRestored && (!options.isInsecure || origin?["authority"] != nil) ? .restored : nil
+    }
+    return count == 1 && !options.isInsecure && options.listen.isLoopback ? .upgraded : nil
   }
 
-  /// Uses the files in the machine's directory, unless the settings name others.
-  mutating func useMachineDirectory(_ reader: SettingReader) throws(UsageFailure) {
+  /// Decides whether the node uses the cluster's own CA, and then takes its files from the machine's directory.
+  mutating func useMachineDirectory(_ reader: SettingReader, hasTicket: Bool) throws(UsageFailure) {
     let directory = MachineDirectory(data: Daemon.absolute(options.dataDirectory))
-    options.machineDirectory = directory
-    guard options.tls == nil else { return }
+    let isEnrolled = directory.has(.certificate) || directory.has(.record)
+    let isOwn: Bool
+    if let file = options.tls?.files.authority {
+      // Once its CA has been imported, the configured files are no longer renewed, and may be gone.
+      let trusted = try? ParsedCertificate.all(inPEM: FileSystem.read(file), of: file)
+      isOwn = hasTicket || directory.has(.certificate) && trusted.map(directory.continues) != false
+    } else {
+      let isNew = !options.isInsecure && StartCheck(options).isEmpty
+      let isPlain = try reader.bool("allowPlaintext") == true
+      isOwn = hasTicket || isEnrolled || isNew || beginning != nil && !isPlain
+    }
+    if isOwn || isEnrolled || !options.isInsecure || directory.has(.secretKeys) {
+      options.machineDirectory = directory
+    }
+    guard isOwn else { return }
     guard try reader.bool("allowPlaintext") != true else {
       throw reader.invalid(
         "allowPlaintext",
         "anybody who can connect could then act as a node: remove this setting, or add --insecure")
     }
-    var tls = NodeTLS(files: directory.files)
+    var tls = NodeTLS(files: directory.nodeFiles)
     tls.minimum = try NodeSettings.readMinimum("tls.minimum", reader) ?? tls.minimum
     let console = (try? reader.address("console"))?.host
     let hosts = [(options.advertise ?? options.listen).host, options.listen.host, console]
@@ -58,26 +76,26 @@ extension NodeSettings {
       addresses: options.join.filter { $0 != options.listen },
       hosts: options.tls?.ownHosts ?? [])
     if hasTicket {
-      guard !options.founds, !enrolment.addresses.isEmpty, options.tls?.ownHosts != nil else {
+      guard !options.founds, !enrolment.addresses.isEmpty else {
         throw UsageFailure(
-          .usage, "--ticket-stdin needs --join, and excludes --found and --tls-directory")
+          .usage, "--ticket-stdin needs --join, and excludes --found")
       }
       options.rejoins = true
       return try await enrolment.redeemPastedTicket(as: record)
     }
     if options.founds, check.isEmpty { return try await found(in: directory, record) }
-    if NodeSettings.needsNewAuthority(options) {
-      return try await found(in: directory, record, isRestored: true)
-    }
-    guard !enrolment.addresses.isEmpty else { return }
-    guard options.tls?.ownHosts != nil else {
-      try HostFiles.makeDirectories(Daemon.absolute(options.dataDirectory))
+    guard options.tls?.ownHosts != nil else { return }
+    switch beginning {
+    case .restored?: return try await found(in: directory, record, isRestored: true)
+    case .upgraded?:
+      try directory.createAuthority(at: HostFiles.wallClock())
       return try directory.write(record.encoded, to: .record)
+    case nil: break
     }
     let isEnrolled = directory.has(.record) && !directory.has(.founding)
-    guard check.isEmpty && !isEnrolled || check.isRemoved && options.rejoins else { return }
-    // A service has enrolled with a ticket in an earlier step, and has no login.
-    if try await !enrol(enrolment, record), !isEnrolled {
+    guard check.isEmpty, !isEnrolled else { return }
+    guard !enrolment.addresses.isEmpty else { return try check.checkData() }
+    if try await !enrol(enrolment, record) {
       throw UsageFailure(
         .configuration,
         """
@@ -125,14 +143,20 @@ extension NodeSettings {
     var generator = SystemRandomNumberGenerator()
     let token = AccessToken(using: &generator)
     try directory.write(token.hash.bytes, to: .founding)
-    if !isRestored, options.keyFile == directory.path(of: .secretKeys), !directory.has(.secretKeys)
+    // A restore without the recovery key has brought no keys, and the cluster must stop using that key.
+    if !directory.has(.recoveryKey),
+      !isRestored || !directory.has(.authorityKey) && !directory.has(.secretKeys)
     {
+      try directory.write(Bytes((RecoveryKey().text + "\n").utf8), to: .recoveryKey)
+    }
+    if options.ownsKeyFile, !directory.has(.secretKeys) {
       try directory.write(KeyFile.newLine(), to: .secretKeys)
     }
     if options.tls?.ownHosts != nil { try directory.createAuthority(at: HostFiles.wallClock()) }
     try directory.write(Bytes((token.secret + "\n").utf8), to: .adminToken)
     try directory.write(record.encoded, to: .record)
-    guard savesLogin, let file = options.tls?.files.authority else { return }
+    guard savesLogin, let tls = options.tls else { return }
+    let file = tls.ownHosts == nil ? tls.files.authority : directory.files.authority
     do {
       guard let logins = Logins.ofUser else { throw CertificateProblem("HOME is not set") }
       let authorities = try ParsedCertificate.all(inPEM: FileSystem.read(file), of: file)

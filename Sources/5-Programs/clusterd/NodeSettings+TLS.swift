@@ -27,6 +27,7 @@ extension NodeSettings {
     var tls = NodeTLS(files: files)
     if let minimum { tls.minimum = minimum }
     tls.allowsPlaintext = allowsPlaintext
+    tls.isRenewedElsewhere = try reader.bool("tls.renewedElsewhere") ?? false
     return tls
   }
 
@@ -53,6 +54,10 @@ extension NodeSettings {
     for directory in keyFiles.flatMap({ ResolvedPath.directories(of: $0) }).map(\.description)
     where !directories.contains(directory) {
       directories.append(directory)
+    }
+    if let backups = options.backups?.directory, !backups.hasPrefix(directories[0] + "/") {
+      try? HostFiles.makeDirectories(backups)
+      directories.append(backups)
     }
     // The key file may be a link to another directory.
     for case let file? in [options.keyFile, options.keyFile.flatMap(HostFiles.resolved)] {

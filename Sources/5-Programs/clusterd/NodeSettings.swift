@@ -29,7 +29,8 @@ struct NodeSettings {
     [
       "name", "listen", "advertise", "data", "join", "workers", "worker.queues",
       "insecure", "saveLogin", "allowPlaintext", "keyFile", "electionTimeout", "clockGuard",
-      "tls.directory", "tls.certificate", "tls.key", "tls.authority", "tls.minimum",
+      "backups.directory", "backups.keep", "tls.directory", "tls.certificate", "tls.key",
+      "tls.authority", "tls.minimum", "tls.renewedElsewhere",
       "zones", "pacing", "drain.seconds", "limits.waitingCalls", "limits.openCalls",
       "disk.segment", "disk.tail", "disk.tailEntries", "disk.flush", "disk.flushMilliseconds",
       "disk.snapshotRate", "disk.low", "disk.critical", "disk.reserve", "disk.scrubRate",
@@ -53,12 +54,14 @@ struct NodeSettings {
       config: ConfigReader(providers: providers), flags: Set(given.keys), path: flags.config,
       file: file)
     var settings = try NodeSettings(reader, founds: flags.found, hasTicket: flags.ticketStdin)
-    settings.options.rejoins = flags.rejoin
     if settings.options.keyFile == nil, let config = flags.config {
       settings.options.keyFile = KeyFile.path(besideConfiguration: Daemon.absolute(config))
     }
-    if settings.options.keyFile == nil {
-      settings.options.keyFile = settings.options.machineDirectory?.path(of: .secretKeys)
+    // Nodes share a key only over TLS, but a restore may have brought one.
+    if settings.options.keyFile == nil, let directory = settings.options.machineDirectory,
+      settings.options.tls != nil || directory.has(.secretKeys)
+    {
+      settings.options.keyFile = directory.path(of: .secretKeys)
     }
     guard flags.ticketStdin || !flags.enrolOnly else {
       throw UsageFailure(.usage, "--enrol-only has no effect without --ticket-stdin")
@@ -175,9 +178,11 @@ struct NodeSettings {
     log = try LogSettings(reader)
     let allowsPlaintext = try reader.bool("allowPlaintext") ?? false
     options.tls = try NodeSettings.readTLS(reader, data: data, allowsPlaintext: allowsPlaintext)
-    if NodeSettings.usesMachineDirectory(options, hasTicket: hasTicket) {
-      try useMachineDirectory(reader)
-    }
+    try useMachineDirectory(reader, hasTicket: hasTicket)
+    let backups = try NodeSettings.readPath("backups.directory", reader) ?? data + "/backups"
+    let keep = try reader.int("backups.keep", 0...100) ?? 3
+    options.backups = keep == 0 ? nil : (Daemon.absolute(backups), keep)
+    options.awaitsConsentToRaise = true
     try NodeSettings.checkPlaintextIsAllowed(
       listen, isAllowed: allowsPlaintext, hasTLS: options.tls != nil)
     guard options.advertise != nil || !["0.0.0.0", "::"].contains(listen.host) else {

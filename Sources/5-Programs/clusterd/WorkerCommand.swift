@@ -377,10 +377,12 @@ struct WorkerService: Service {
 
   /// `certificates` then loads the new file.
   private func renew(_ enrolment: Enrolment) async {
-    var pause = Duration.seconds(5)
+    var (pause, nextCheck) = (Duration.seconds(5), Monotonic.zero)
     while (try? await Task.sleep(for: pause)) != nil {
       do {
-        try await enrolment.renewIfDue()
+        let checksAuthority = BootClock.now >= nextCheck
+        try await enrolment.renewIfDue(checksAuthority: checksAuthority)
+        if checksAuthority { nextCheck = BootClock.now + .minutes(10) }
         pause = .seconds(5)
       } catch {
         logger.warning("cannot renew the certificate yet", metadata: ["why": "\(error)"])

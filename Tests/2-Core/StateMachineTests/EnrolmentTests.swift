@@ -24,7 +24,7 @@ import Units
   )
     -> CommandOutcome
   {
-    let command = EnrolCommand(ticket: Self.hash(secret), key: Self.hash(key))
+    let command = EnrolCommand.ticket(Self.hash(secret), key: Self.hash(key))
     return node.propose(.enrol, command.encoded(), after: duration)
   }
 

@@ -75,6 +75,31 @@ import Units
     #expect(events.first == 1_005 && events.gaps.isEmpty && events.published == 20)
   }
 
+  @Test(arguments: [false, true])
+  func aReleaseStartsNothingThatMayHaveRunUnlessItCanBeRepeated(repeats: Bool) throws {
+    var node = SingleNode()
+    _ = node.job("once") { $0.retry = RetryPolicy(retries: 0, onLost: .fail) }
+    _ = node.job("again")
+    let doubtful = try node.newExecution("once")
+    var safe = [
+      try node.newExecution("again"), try node.newExecution("once") { $0.delay = .hours(2) },
+    ]
+    let recover = RecoverCommand(
+      .restore, from: ClusterID(high: 4, low: 5), index: LogIndex(77), term: Term(1),
+      member: MemberRecord(node: NodeID(4), name: "n4", address: "x:4"), done: .epoch, note: "",
+      holds: true)
+    node.apply([Command(CommandHeader(.recover), body: recover.encoded())])
+    node.tick(after: .hours(1))
+    safe.append(try node.newExecution("once"))
+    #expect(node.send(.release, ReleaseRequest(rerunRunning: true, repeatRuns: repeats)).isSuccess)
+    #expect(try node.reloaded().restore == node.machine.restore)
+    node.tick(after: .hours(2))
+    let started = node.dispatch([node.session()]).map(\.execution)
+    #expect(Set(started) == Set(safe + (repeats ? [doubtful] : [])))
+    #expect(node.finished(doubtful)?.reason == (repeats ? nil : "MAY_HAVE_RUN"))
+    #expect(node.machine.totals.deadLetters == (repeats ? 0 : 1))
+  }
+
   @Test func heldClusterGrantsNothingUntilReleased() throws {
     var node = try RecoverTests.recovered(holds: true)
     let session = node.session()

@@ -5,7 +5,7 @@ import Units
 
 @testable import Certificates
 
-/// The steps by which `docs/operate/tls-migration.md` replaces an authority.
+/// The steps by which `docs/operate/certificates.md` changes an outside CA.
 @Suite struct AuthorityReplacementTests {
   private static let names = ["alice", "n1", "n2"]
 

@@ -78,10 +78,40 @@ import Units
       ])
   }
 
-  @Test func onlyBackupsThatHaveStoppedCauseAWarning() {
-    expect([]) { $0.lastBackup = .epoch }
-    expect([]) { $0.lastBackup = $0.now - .hours(7 * 24) }
-    expect(["/backup warning"], saying: "9 days ago") { $0.lastBackup = $0.now - .hours(9 * 24) }
+  @Test(
+    arguments: [
+      ("", true, nil, "warning"), ("", false, nil, "bad"), ("", false, 7, nil),
+      ("", true, 9, "warning"),
+      ("/mnt", true, nil, "bad"), ("/mnt", true, 1, nil), ("/mnt", true, 3, "bad"),
+    ] as [(String, Bool, Int64?, String?)])
+  func aRecentBackupMustExistAwayFromTheNodes(
+    destination: String, takesBackups: Bool, days: Int64?, verdict: String?
+  ) {
+    expect(verdict.map { ["/backup \($0)"] } ?? []) { facts in
+      (facts.backups.destination, facts.takesBackups) = (destination, takesBackups)
+      facts.lastBackup = days.map { facts.now - .hours(24 * $0) } ?? .epoch
+    }
+  }
+
+  @Test func anUpgradeClosesAClusterOnlyIfThatLocksNoMachineOut() {
+    func obstacle(_ workers: [String] = [], _ change: (inout Facts.Member) -> Void = { _ in })
+      -> String?
+    {
+      var members = FindingsTests.healthy.members
+      change(&members[1])
+      return UpgradeGate.obstacle(toClosing: members, workers.map { .init(worker: $0) })?.text
+    }
+    #expect(obstacle() == nil)
+    #expect(obstacle(["db1"])?.hasSuffix("no credentials: db1") == true)
+    #expect(obstacle { $0.report = nil }?.hasSuffix("do not respond: n2") == true)
+    #expect(obstacle { $0.report?.isInsecure = true }?.hasSuffix("--insecure: n2") == true)
+    for (address, isSafe) in [("127.0.0.1:1", true), ("10.0.0.1:1", false)] {
+      let found = obstacle {
+        $0.address = address
+        $0.report?.acceptsPlaintext = true
+      }
+      #expect((found == nil) == isSafe)
+    }
   }
 
   @Test func trialsOfTheNodesOwnWorker() {

@@ -58,20 +58,20 @@ import Testing
         "\(facts.name) gets no response from this node at \(member.address): \(member.failure)",
         """
         start the node, or restart it if it is hung, and check the network; if it is \
-        permanently lost, run 'clusterctl member replace \(member.name) --with ADDRESS'
+        permanently lost, run 'clusterctl member move \(member.name) --with ADDRESS'
         """)
       """#
     let problems = await Self.problems(try Advice.all(in: source, path: "Findings.swift"))
     #expect(problems.count == 1)
     #expect(
       problems.first?.hasPrefix(
-        "Findings.swift:3: clusterctl member replace ‹member.name› --with ADDRESS: ") == true)
+        "Findings.swift:3: clusterctl member move ‹member.name› --with ADDRESS: ") == true)
   }
 
   /// A file, its text, and a part of the complaint.
   static let mistakes: [(String, String, String)] = [
     ("a.swift", #""run 'clusterctl jbo list'""#, "unknown command 'jbo'"),
-    ("a.swift", #""run 'clusterctl member replace \(old) --address \(new)'""#, "Missing"),
+    ("a.swift", #""run 'clusterctl member move \(old) --timeout \(new)'""#, "Missing"),
     ("a.swift", #""run 'clusterctl job " + "list --bogus'""#, "--bogus"),
     ("a.swift", #""run 'clusterctl job \(isOld ? "list" : "lst")'""#, "'lst'"),
     ("a.swift", #""run: clusterctl job list" + (all ? "" : " --bogus")"#, "--bogus"),
@@ -81,7 +81,7 @@ import Testing
     ("a.swift", #""see 'clusterctl job crate --help'""#, "'crate'"),
     ("a.swift", #""start it with 'clusterd worker --slots many'""#, "many"),
     ("a.swift", #""run 'clusterctl worker drain \(name) --undo --wait'""#, "cannot be used"),
-    ("a.swift", #""use 'member replace a b --with c'""#, "--with"),
+    ("a.swift", #""use 'member move a b --with c'""#, "--with"),
     ("/Console/a.swift", #"CLICommand("queue pause", name).option("bogus", note)"#, "--bogus"),
     // Commands that cannot be read whole.
     ("a.swift", #""run 'clusterctl \(command)'""#, "unknown command"),
@@ -114,7 +114,7 @@ import Testing
 
   /// A file, its text, and the number of commands in it.
   static let validTexts: [(String, String, Int)] = [
-    ("a.swift", #""run 'clusterctl member replace \(old.name) NEW --address \(f("x y"))'""#, 1),
+    ("a.swift", #""run 'clusterctl member move \(old.name) NEW --endpoint \(f("x y"))'""#, 1),
     ("a.swift", #""see 'clusterctl job create' or 'job update --retries'""#, 2),
     ("a.swift", #""clusterctl is logged in, and needs clusterd 0.4.0" // 'clusterctl nope'"#, 0),
     ("a.swift", #"f(/"/, #/'/#, a / b, "run 'clusterctl status'")"#, 1),

@@ -8,7 +8,7 @@ import Testing
   /// The commands and flags that this release has removed.
   static let removedNames = [
     "job upgrade", "notice", "execution refuse", "--make-up", "--consumers-win", "--cpu-permille",
-    "--failed-only", "--update-defaults",
+    "--failed-only", "--update-defaults", "member replace",
   ]
 
   static func usesRemovedName(_ mention: Mention) -> Bool {

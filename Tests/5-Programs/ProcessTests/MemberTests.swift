@@ -28,22 +28,13 @@ extension ProcessTests {
           try await Task.sleep(for: .seconds(1))
           cluster.kill(dead)
           try await Task.sleep(for: .milliseconds(500))
-          // The command starts before the new node does: their order does not matter.
-          let command = Task {
-            try await cluster.ctl(
-              "member", "replace", "n\(dead + 1)", "n4", "--address",
-              cluster.addresses[3].description)
+          // The new node has the same name, and an empty data directory.
+          try FileManager.default.moveItem(atPath: cluster.data[dead], toPath: cluster.data[3])
+          try cluster.start(dead)
+          try await eventually("the replacement", within: .seconds(30)) {
+            let members = try await cluster.status().members
+            return members.count == 3 && members.contains { $0.id == 4 && $0.voter }
           }
-          try await Task.sleep(for: .milliseconds(500))
-          try cluster.start(3)
-          let result = try await command.value
-          #expect(result.status == 0, "\(result.text)")
-          #expect(result.text.contains("waiting for n4 (#4) at \(cluster.addresses[3])"))
-          #expect(
-            result.text.contains("n4 (#4) is a voter and replaces n\(dead + 1) (#\(gone))"),
-            "\(result.text)")
-          let again = try await cluster.ctl("member", "replace", "#\(gone)", "n4")
-          #expect(again.status == 0, "\(again.text)")
           return await load.value
         }
         print("a dead node replaced: \(run.samples.statistics)")
@@ -54,18 +45,14 @@ extension ProcessTests {
         #expect(status.members.allSatisfy { $0.voter && $0.up })
 
         // The removed node returns, learns that it was removed, and does not disturb the cluster.
-        try cluster.start(dead)
-        #expect(try await cluster.exitStatus(of: dead, within: .seconds(10)) == 67)
-        let name = "n\(dead + 1) (#\(gone)) was removed from cluster"
-        #expect(cluster.log(dead).contains(name), "\(cluster.log(dead).suffix(1_000))")
-        try cluster.start(dead, ["--join", ""])
-        #expect(try await cluster.exitStatus(of: dead, within: .seconds(10)) == 67)
+        let name = "n\(dead + 1)"
+        try cluster.start(3, ["--name", name])
+        #expect(try await cluster.exitStatus(of: 3, within: .seconds(10)) == 67)
+        let sentence = "\(name) (#\(gone)) was removed from cluster"
+        #expect(cluster.log(3).contains(sentence), "\(cluster.log(3).suffix(1_000))")
+        try cluster.start(3, ["--name", name, "--join", ""])
+        #expect(try await cluster.exitStatus(of: 3, within: .seconds(10)) == 67)
         #expect(try await cluster.status().term == status.term)
-        // `--rejoin` makes it a new member.
-        try cluster.start(dead, ["--rejoin"])
-        try await eventually("four voters", within: .seconds(10)) {
-          try await cluster.status().votersUp == 4
-        }
       }
     }
 

@@ -182,8 +182,12 @@ export interface Machine { kind: Machine_Kind; name: string; labels: Record<stri
 export interface MachineInput { kind?: Choice<Machine_Kind>; name?: string; labels?: Record<string, string>; host?: string; ticket?: boolean; replacesLiveMember?: boolean; }
 export interface EnrolRequest { ticket: string; publicKey: Uint8Array; hosts: string[]; }
 export interface EnrolRequestInput { ticket?: string; publicKey?: Uint8Array; hosts?: ReadonlyArray<string>; }
-export interface EnrolResponse { certificate: string; machine?: Machine; }
-export interface EnrolResponseInput { certificate?: string; machine?: MachineInput; }
+export interface EnrolResponse { certificate: string; machine?: Machine; authority: string; }
+export interface EnrolResponseInput { certificate?: string; machine?: MachineInput; authority?: string; }
+export interface ReplaceAuthorityRequest { privateKey: string; }
+export interface ReplaceAuthorityRequestInput { privateKey?: string; }
+export interface ReplaceAuthorityResponse { authority: string; pendingNodes: string[]; }
+export interface ReplaceAuthorityResponseInput { authority?: string; pendingNodes?: ReadonlyArray<string>; }
 export interface CreateTokenRequest { token?: Token; lifetime?: number; secretHash: Uint8Array; binding?: Binding; }
 export interface CreateTokenRequestInput { token?: TokenInput; lifetime?: Duration; secretHash?: Uint8Array; binding?: BindingInput; }
 export interface CreateTokenResponse { token?: Token; secret: string; binding?: Binding; }
@@ -713,8 +717,8 @@ export interface ListFreezesRequest { pageSize: number; pageToken: string; inclu
 export interface ListFreezesRequestInput { pageSize?: number; pageToken?: string; includeEnded?: boolean; }
 export interface ListFreezesResponse { freezes: FreezeRecord[]; nextPageToken: string; }
 export interface ListFreezesResponseInput { freezes?: ReadonlyArray<FreezeRecordInput>; nextPageToken?: string; }
-export interface ClusterMember { name: string; id: number; role: ClusterMember_Role; voter: boolean; address: string; up: boolean; seenTime?: Date; applied: number; committed: number; persisted: number; lag: number; logBytes: number; stateBytes: number; version: string; workers: number; workersBusy: number; uptime?: number; incarnation: string; snapshotPercent: number; promotes: boolean; replaces: number; roundTrip?: number; term: number; draining: boolean; match: number; agreedIndex: number; sinceTime?: Date; freeBytes: number; disk: ClusterMember_DiskLevel; slowTurns: Count[]; certificateEndTime?: Date; transport: ClusterMember_Transport; consoleUrl: string; certificates: CertificateTerm[]; impairment: ClusterMember_Impairment; syncDuration?: number; remaining?: number; }
-export interface ClusterMemberInput { name?: string; id?: number; role?: Choice<ClusterMember_Role>; voter?: boolean; address?: string; up?: boolean; seenTime?: Date | string; applied?: number; committed?: number; persisted?: number; lag?: number; logBytes?: number; stateBytes?: number; version?: string; workers?: number; workersBusy?: number; uptime?: Duration; incarnation?: string; snapshotPercent?: number; promotes?: boolean; replaces?: number; roundTrip?: Duration; term?: number; draining?: boolean; match?: number; agreedIndex?: number; sinceTime?: Date | string; freeBytes?: number; disk?: Choice<ClusterMember_DiskLevel>; slowTurns?: ReadonlyArray<CountInput>; certificateEndTime?: Date | string; transport?: Choice<ClusterMember_Transport>; consoleUrl?: string; certificates?: ReadonlyArray<CertificateTermInput>; impairment?: Choice<ClusterMember_Impairment>; syncDuration?: Duration; remaining?: Duration; }
+export interface ClusterMember { name: string; id: number; role: ClusterMember_Role; voter: boolean; address: string; up: boolean; seenTime?: Date; applied: number; committed: number; persisted: number; lag: number; logBytes: number; stateBytes: number; version: string; workers: number; workersBusy: number; uptime?: number; incarnation: string; snapshotPercent: number; promotes: boolean; replaces: number; roundTrip?: number; term: number; draining: boolean; match: number; agreedIndex: number; sinceTime?: Date; freeBytes: number; disk: ClusterMember_DiskLevel; slowTurns: Count[]; certificateEndTime?: Date; transport: ClusterMember_Transport; consoleUrl: string; certificates: CertificateTerm[]; impairment: ClusterMember_Impairment; syncDuration?: number; remaining?: number; insecure: boolean; }
+export interface ClusterMemberInput { name?: string; id?: number; role?: Choice<ClusterMember_Role>; voter?: boolean; address?: string; up?: boolean; seenTime?: Date | string; applied?: number; committed?: number; persisted?: number; lag?: number; logBytes?: number; stateBytes?: number; version?: string; workers?: number; workersBusy?: number; uptime?: Duration; incarnation?: string; snapshotPercent?: number; promotes?: boolean; replaces?: number; roundTrip?: Duration; term?: number; draining?: boolean; match?: number; agreedIndex?: number; sinceTime?: Date | string; freeBytes?: number; disk?: Choice<ClusterMember_DiskLevel>; slowTurns?: ReadonlyArray<CountInput>; certificateEndTime?: Date | string; transport?: Choice<ClusterMember_Transport>; consoleUrl?: string; certificates?: ReadonlyArray<CertificateTermInput>; impairment?: Choice<ClusterMember_Impairment>; syncDuration?: Duration; remaining?: Duration; insecure?: boolean; }
 export interface CertificateTerm { use: CertificateTerm_Use; subject: string; startTime?: Date; endTime?: Date; }
 export interface CertificateTermInput { use?: Choice<CertificateTerm_Use>; subject?: string; startTime?: Date | string; endTime?: Date | string; }
 export interface GetStatusRequest { local: boolean; alerts: boolean; omitJobs: boolean; }
@@ -757,8 +761,8 @@ export interface ConfirmTimeRequest { validateOnly: boolean; }
 export interface ConfirmTimeRequestInput { validateOnly?: boolean; }
 export interface ConfirmTimeResponse { previousTime?: Date; time?: Date; }
 export interface ConfirmTimeResponseInput { previousTime?: Date | string; time?: Date | string; }
-export interface ReleaseRequest { validateOnly: boolean; makeUp: ReleaseRequest_MakeUp; rerunRunning: boolean; lossTime?: Date; }
-export interface ReleaseRequestInput { validateOnly?: boolean; makeUp?: Choice<ReleaseRequest_MakeUp>; rerunRunning?: boolean; lossTime?: Date | string; }
+export interface ReleaseRequest { validateOnly: boolean; makeUp: ReleaseRequest_MakeUp; rerunRunning: boolean; lossTime?: Date; repeatRuns: boolean; }
+export interface ReleaseRequestInput { validateOnly?: boolean; makeUp?: Choice<ReleaseRequest_MakeUp>; rerunRunning?: boolean; lossTime?: Date | string; repeatRuns?: boolean; }
 export interface ReleaseResponse { held: boolean; snapshotTime?: Date; running: string[]; dueTimes: number; range?: TimeRange; possibleRuns: ReleaseResponse_PossibleRuns[]; possibleRunCount: number; }
 export interface ReleaseResponseInput { held?: boolean; snapshotTime?: Date | string; running?: ReadonlyArray<string>; dueTimes?: number; range?: TimeRangeInput; possibleRuns?: ReadonlyArray<ReleaseResponse_PossibleRunsInput>; possibleRunCount?: number; }
 export interface ReleaseResponse_PossibleRuns { job: string; schedule: string; count: number; firstTime?: Date; lastTime?: Date; }
@@ -1077,6 +1081,20 @@ export interface ApplyJobsResponse { items: ApplyJobsResponse_Item[]; }
 export interface ApplyJobsResponseInput { items?: ReadonlyArray<ApplyJobsResponse_ItemInput>; }
 export interface ApplyJobsResponse_Item { job: string; change: ApplyJobsResponse_Item_Change; changedFields: string[]; before?: Job; after?: Job; }
 export interface ApplyJobsResponse_ItemInput { job?: string; change?: Choice<ApplyJobsResponse_Item_Change>; changedFields?: ReadonlyArray<string>; before?: JobInput; after?: JobInput; }
+export interface Settings { version: number; updateTime?: Date; author: string; payloadBytes: number; resultBytes: number; eventBytes: number; idempotencyKeys: number; idempotencyAge?: number; queueDepth: number; logBytesPerAttempt: number; flowDepth: number; flowWidth: number; chainDepth: number; chainBudget: number; sessions: number; schedules: number; consumers: number; sessionTtl?: number; killGrace?: number; lateness?: number; catchUpWindow?: number; retention?: Retention; eventRetention?: Retention_Rule; jobs: number; auditAge?: number; redactionRules: string[]; eventsMustBeDeclared: boolean; warnings: string[]; noDefaultMasking: boolean; confineRoles: boolean; scheduledDeadLetters: number; logBucket?: LogBucket; backups?: BackupSettings; }
+export interface SettingsInput { version?: number; updateTime?: Date | string; author?: string; payloadBytes?: Size; resultBytes?: Size; eventBytes?: Size; idempotencyKeys?: number; idempotencyAge?: Duration; queueDepth?: number; logBytesPerAttempt?: Size; flowDepth?: number; flowWidth?: number; chainDepth?: number; chainBudget?: number; sessions?: number; schedules?: number; consumers?: number; sessionTtl?: Duration; killGrace?: Duration; lateness?: Duration; catchUpWindow?: Duration; retention?: RetentionInput; eventRetention?: Retention_RuleInput; jobs?: number; auditAge?: Duration; redactionRules?: ReadonlyArray<string>; eventsMustBeDeclared?: boolean; warnings?: ReadonlyArray<string>; noDefaultMasking?: boolean; confineRoles?: boolean; scheduledDeadLetters?: number; logBucket?: LogBucketInput; backups?: BackupSettingsInput; }
+export interface BackupSettings { destination: string; region: string; secret: string; keep: number; recoveryPublicKey: string; }
+export interface BackupSettingsInput { destination?: string; region?: string; secret?: string; keep?: number; recoveryPublicKey?: string; }
+export interface LogBucket { url: string; region: string; secret: string; moveAfter?: number; deleteInherited: boolean; }
+export interface LogBucketInput { url?: string; region?: string; secret?: string; moveAfter?: Duration; deleteInherited?: boolean; }
+export interface GetSettingsRequest {  }
+export interface GetSettingsRequestInput {  }
+export interface UpdateSettingsRequest { settings?: Settings; updateMask?: FieldMask; expectedVersion: number; validateOnly: boolean; }
+export interface UpdateSettingsRequestInput { settings?: SettingsInput; updateMask?: FieldMaskInput; expectedVersion?: number; validateOnly?: boolean; }
+export interface ListSettingsHistoryRequest { pageSize: number; pageToken: string; }
+export interface ListSettingsHistoryRequestInput { pageSize?: number; pageToken?: string; }
+export interface ListSettingsHistoryResponse { settings: Settings[]; nextPageToken: string; }
+export interface ListSettingsHistoryResponseInput { settings?: ReadonlyArray<SettingsInput>; nextPageToken?: string; }
 export interface SaveSnapshotRequest { rate: number; token: string; offset: number; }
 export interface SaveSnapshotRequestInput { rate?: number; token?: string; offset?: number; }
 export interface SaveSnapshotResponse { header?: SaveSnapshotResponse_Header; chunk?: SaveSnapshotResponse_Chunk; }
@@ -1087,6 +1105,10 @@ export interface SaveSnapshotResponse_Header { index: number; term: number; clus
 export interface SaveSnapshotResponse_HeaderInput { index?: number; term?: number; cluster?: string; version?: string; time?: Date | string; digest?: Uint8Array; files?: ReadonlyArray<SaveSnapshotResponse_FileInput>; configuration?: Uint8Array; configurationIndex?: number; archive?: Uint8Array; size?: number; token?: string; node?: string; }
 export interface SaveSnapshotResponse_Chunk { offset: number; data: Uint8Array; crc32c: number; }
 export interface SaveSnapshotResponse_ChunkInput { offset?: number; data?: Uint8Array; crc32c?: number; }
+export interface CreateBackupRequest { settings?: BackupSettings; }
+export interface CreateBackupRequestInput { settings?: BackupSettingsInput; }
+export interface CreateBackupResponse { location: string; node: string; size: number; }
+export interface CreateBackupResponseInput { location?: string; node?: string; size?: number; }
 export interface DiagnoseRequest { node: string; local: boolean; }
 export interface DiagnoseRequestInput { node?: string; local?: boolean; }
 export interface DiagnoseResponse { node: string; check: string; verdict: DiagnoseResponse_Verdict; finding: string; remedy: string; measured?: number; advisory: boolean; subject: string; lastLossTime?: Date; }
@@ -1239,18 +1261,6 @@ export interface ResolveSecretsResponse { values: ResolveSecretsResponse_Value[]
 export interface ResolveSecretsResponseInput { values?: ReadonlyArray<ResolveSecretsResponse_ValueInput>; }
 export interface ResolveSecretsResponse_Value { name: string; value: Uint8Array; version: number; }
 export interface ResolveSecretsResponse_ValueInput { name?: string; value?: Uint8Array; version?: number; }
-export interface Settings { version: number; updateTime?: Date; author: string; payloadBytes: number; resultBytes: number; eventBytes: number; idempotencyKeys: number; idempotencyAge?: number; queueDepth: number; logBytesPerAttempt: number; flowDepth: number; flowWidth: number; chainDepth: number; chainBudget: number; sessions: number; schedules: number; consumers: number; sessionTtl?: number; killGrace?: number; lateness?: number; catchUpWindow?: number; retention?: Retention; eventRetention?: Retention_Rule; jobs: number; auditAge?: number; redactionRules: string[]; eventsMustBeDeclared: boolean; warnings: string[]; noDefaultMasking: boolean; confineRoles: boolean; scheduledDeadLetters: number; logBucket?: LogBucket; }
-export interface SettingsInput { version?: number; updateTime?: Date | string; author?: string; payloadBytes?: Size; resultBytes?: Size; eventBytes?: Size; idempotencyKeys?: number; idempotencyAge?: Duration; queueDepth?: number; logBytesPerAttempt?: Size; flowDepth?: number; flowWidth?: number; chainDepth?: number; chainBudget?: number; sessions?: number; schedules?: number; consumers?: number; sessionTtl?: Duration; killGrace?: Duration; lateness?: Duration; catchUpWindow?: Duration; retention?: RetentionInput; eventRetention?: Retention_RuleInput; jobs?: number; auditAge?: Duration; redactionRules?: ReadonlyArray<string>; eventsMustBeDeclared?: boolean; warnings?: ReadonlyArray<string>; noDefaultMasking?: boolean; confineRoles?: boolean; scheduledDeadLetters?: number; logBucket?: LogBucketInput; }
-export interface LogBucket { url: string; region: string; secret: string; moveAfter?: number; deleteInherited: boolean; }
-export interface LogBucketInput { url?: string; region?: string; secret?: string; moveAfter?: Duration; deleteInherited?: boolean; }
-export interface GetSettingsRequest {  }
-export interface GetSettingsRequestInput {  }
-export interface UpdateSettingsRequest { settings?: Settings; updateMask?: FieldMask; expectedVersion: number; validateOnly: boolean; }
-export interface UpdateSettingsRequestInput { settings?: SettingsInput; updateMask?: FieldMaskInput; expectedVersion?: number; validateOnly?: boolean; }
-export interface ListSettingsHistoryRequest { pageSize: number; pageToken: string; }
-export interface ListSettingsHistoryRequestInput { pageSize?: number; pageToken?: string; }
-export interface ListSettingsHistoryResponse { settings: Settings[]; nextPageToken: string; }
-export interface ListSettingsHistoryResponseInput { settings?: ReadonlyArray<SettingsInput>; nextPageToken?: string; }
 export interface ErrorInfo { reason: string; domain: string; metadata: Record<string, string>; }
 export interface ErrorInfoInput { reason?: string; domain?: string; metadata?: Record<string, string>; }
 export interface RetryInfo { retryDelay?: number; }
@@ -1281,6 +1291,7 @@ export interface StatusInput { code?: number; message?: string; details?: Readon
 export interface Methods {
   CreateToken: [CreateTokenRequestInput, CreateTokenResponse];
   Enrol: [EnrolRequestInput, EnrolResponse];
+  ReplaceAuthority: [ReplaceAuthorityRequestInput, ReplaceAuthorityResponse];
   ListTokens: [ListTokensRequestInput, ListTokensResponse];
   RotateToken: [RotateTokenRequestInput, CreateTokenResponse];
   RevokeToken: [RevokeTokenRequestInput, Empty];
@@ -1450,6 +1461,10 @@ export interface Methods {
   ListJobVersions: [ListJobVersionsRequestInput, ListJobVersionsResponse];
   GetJobVersion: [GetJobVersionRequestInput, JobRevision];
   RollbackJob: [RollbackJobRequestInput, Job];
+  GetSettings: [GetSettingsRequestInput, Settings];
+  UpdateSettings: [UpdateSettingsRequestInput, Settings];
+  ListSettingsHistory: [ListSettingsHistoryRequestInput, ListSettingsHistoryResponse];
+  CreateBackup: [CreateBackupRequestInput, CreateBackupResponse];
   SetLogLevel: [SetLogLevelRequestInput, Empty];
   Compact: [CompactRequestInput, CompactResponse];
   GetBundle: [GetBundleRequestInput, Bundle];
@@ -1485,7 +1500,4 @@ export interface Methods {
   GetSecretKeys: [GetSecretKeysRequestInput, SecretKeys];
   RotateSecretKey: [RotateSecretKeyRequestInput, RotateSecretKeyResponse];
   ResolveSecrets: [ResolveSecretsRequestInput, ResolveSecretsResponse];
-  GetSettings: [GetSettingsRequestInput, Settings];
-  UpdateSettings: [UpdateSettingsRequestInput, Settings];
-  ListSettingsHistory: [ListSettingsHistoryRequestInput, ListSettingsHistoryResponse];
 }

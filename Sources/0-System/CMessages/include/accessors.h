@@ -19,11 +19,11 @@
 #include "carillon/v1/consumers.pb-c.h"
 #include "carillon/v1/hosts.pb-c.h"
 #include "carillon/v1/jobs.pb-c.h"
+#include "carillon/v1/settings.pb-c.h"
 #include "carillon/v1/maintenance.pb-c.h"
 #include "carillon/v1/modules.pb-c.h"
 #include "carillon/v1/notices.pb-c.h"
 #include "carillon/v1/secrets.pb-c.h"
-#include "carillon/v1/settings.pb-c.h"
 #include "google/rpc/error_details.pb-c.h"
 #include "google/protobuf/any.pb-c.h"
 #include "google/rpc/status.pb-c.h"
@@ -64,6 +64,9 @@ static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon_
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__internal__v1__join_request(void) { return &carillon__internal__v1__join_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__internal__v1__join_response__node_keys_entry(void) { return &carillon__internal__v1__join_response__node_keys_entry__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__internal__v1__join_response(void) { return &carillon__internal__v1__join_response__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__internal__v1__private_keys(void) { return &carillon__internal__v1__private_keys__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__internal__v1__share_keys_request(void) { return &carillon__internal__v1__share_keys_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__internal__v1__share_keys_response(void) { return &carillon__internal__v1__share_keys_response__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__access(void) { return &carillon__v1__access__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_google__protobuf__duration(void) { return &google__protobuf__duration__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_google__protobuf__timestamp(void) { return &google__protobuf__timestamp__descriptor; }
@@ -103,6 +106,8 @@ static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon_
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__machine(void) { return &carillon__v1__machine__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__enrol_request(void) { return &carillon__v1__enrol_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__enrol_response(void) { return &carillon__v1__enrol_response__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__replace_authority_request(void) { return &carillon__v1__replace_authority_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__replace_authority_response(void) { return &carillon__v1__replace_authority_response__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__create_token_request(void) { return &carillon__v1__create_token_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__create_token_response(void) { return &carillon__v1__create_token_response__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_tokens_request(void) { return &carillon__v1__list_tokens_request__descriptor; }
@@ -503,11 +508,20 @@ static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon_
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__apply_jobs_request(void) { return &carillon__v1__apply_jobs_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__apply_jobs_response__item(void) { return &carillon__v1__apply_jobs_response__item__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__apply_jobs_response(void) { return &carillon__v1__apply_jobs_response__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__settings(void) { return &carillon__v1__settings__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__backup_settings(void) { return &carillon__v1__backup_settings__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__log_bucket(void) { return &carillon__v1__log_bucket__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__get_settings_request(void) { return &carillon__v1__get_settings_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__update_settings_request(void) { return &carillon__v1__update_settings_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_settings_history_request(void) { return &carillon__v1__list_settings_history_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_settings_history_response(void) { return &carillon__v1__list_settings_history_response__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__save_snapshot_request(void) { return &carillon__v1__save_snapshot_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__save_snapshot_response__file(void) { return &carillon__v1__save_snapshot_response__file__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__save_snapshot_response__header(void) { return &carillon__v1__save_snapshot_response__header__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__save_snapshot_response__chunk(void) { return &carillon__v1__save_snapshot_response__chunk__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__save_snapshot_response(void) { return &carillon__v1__save_snapshot_response__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__create_backup_request(void) { return &carillon__v1__create_backup_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__create_backup_response(void) { return &carillon__v1__create_backup_response__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__diagnose_request(void) { return &carillon__v1__diagnose_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__diagnose_response(void) { return &carillon__v1__diagnose_response__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__set_log_level_request(void) { return &carillon__v1__set_log_level_request__descriptor; }
@@ -588,12 +602,6 @@ static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon_
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__resolve_secrets_request(void) { return &carillon__v1__resolve_secrets_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__resolve_secrets_response__value(void) { return &carillon__v1__resolve_secrets_response__value__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__resolve_secrets_response(void) { return &carillon__v1__resolve_secrets_response__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__settings(void) { return &carillon__v1__settings__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__log_bucket(void) { return &carillon__v1__log_bucket__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__get_settings_request(void) { return &carillon__v1__get_settings_request__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__update_settings_request(void) { return &carillon__v1__update_settings_request__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_settings_history_request(void) { return &carillon__v1__list_settings_history_request__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_settings_history_response(void) { return &carillon__v1__list_settings_history_response__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_google__rpc__error_info__metadata_entry(void) { return &google__rpc__error_info__metadata_entry__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_google__rpc__error_info(void) { return &google__rpc__error_info__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_google__rpc__retry_info(void) { return &google__rpc__retry_info__descriptor; }

@@ -161,10 +161,38 @@ public struct EnrolResponse: WireMessage {
   public var certificate: String = ""
   /// The machine that the key now belongs to.
   public var machine: Machine?
+  /// The certificate of the cluster's present CA in PEM format.
+  public var authority: String = ""
 
-  public init(certificate: String = "", machine: Machine? = nil) {
+  public init(certificate: String = "", machine: Machine? = nil, authority: String = "") {
     self.certificate = certificate
     self.machine = machine
+    self.authority = authority
+  }
+
+  public init() {}
+}
+
+public struct ReplaceAuthorityRequest: WireMessage {
+  /// The private key of the CA that the nodes trust, in PEM format. Leave it empty to create a new CA.
+  public var privateKey: String = ""
+
+  public init(privateKey: String = "") {
+    self.privateKey = privateKey
+  }
+
+  public init() {}
+}
+
+public struct ReplaceAuthorityResponse: WireMessage {
+  /// The certificate of the cluster's CA in PEM format.
+  public var authority: String = ""
+  /// The members that do not use it yet. They receive it as soon as they reach the leader.
+  public var pendingNodes: [String] = []
+
+  public init(authority: String = "", pendingNodes: [String] = []) {
+    self.authority = authority
+    self.pendingNodes = pendingNodes
   }
 
   public init() {}
@@ -1554,6 +1582,7 @@ extension EnrolResponse: @unsafe ProtobufCBacked {
     if unsafe c.pointee.machine != nil {
       self.machine = try unsafe Reading.message(c.pointee.machine, "machine")
     }
+    if unsafe c.pointee.authority.len > 0 { self.authority = try unsafe Reading.text(c.pointee.authority, "authority") }
   }
 
   @inline(never)
@@ -1565,12 +1594,101 @@ extension EnrolResponse: @unsafe ProtobufCBacked {
     if let machine {
       unsafe c.pointee.machine = Writing.message(machine)
     }
+    if !authority.isEmpty {
+      unsafe c.pointee.authority = Writing.bytes(authority)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
     writer.beginObject()
     writer.field("certificate", certificate)
     writer.field("machine", machine)
+    writer.field("authority", authority)
+    writer.endObject()
+  }
+}
+
+extension ReplaceAuthorityRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ReplaceAuthorityRequest
+  public static var typeName: String { "carillon.v1.ReplaceAuthorityRequest" }
+  public static var rules: MessageRules { MessageRules(34) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__replace_authority_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.private_key.len > 0 { self.privateKey = try unsafe Reading.text(c.pointee.private_key, "private_key") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__replace_authority_request__init(c)
+    if !privateKey.isEmpty {
+      unsafe c.pointee.private_key = Writing.bytes(privateKey)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.endObject()
+  }
+}
+
+extension ReplaceAuthorityResponse: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ReplaceAuthorityResponse
+  public static var typeName: String { "carillon.v1.ReplaceAuthorityResponse" }
+  public static var rules: MessageRules { MessageRules(35) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__replace_authority_response()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.authority.len > 0 { self.authority = try unsafe Reading.text(c.pointee.authority, "authority") }
+    if unsafe c.pointee.n_pending_nodes > 0 {
+      self.pendingNodes = try unsafe Reading.texts(c.pointee.n_pending_nodes, c.pointee.pending_nodes, "pending_nodes")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__replace_authority_response__init(c)
+    if !authority.isEmpty {
+      unsafe c.pointee.authority = Writing.bytes(authority)
+    }
+    if !pendingNodes.isEmpty {
+      unsafe c.pointee.n_pending_nodes = pendingNodes.count
+      unsafe c.pointee.pending_nodes = Writing.all(pendingNodes)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("authority", authority)
+    writer.field("pendingNodes", pendingNodes)
     writer.endObject()
   }
 }
@@ -1578,7 +1696,7 @@ extension EnrolResponse: @unsafe ProtobufCBacked {
 extension CreateTokenRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateTokenRequest
   public static var typeName: String { "carillon.v1.CreateTokenRequest" }
-  public static var rules: MessageRules { MessageRules(34) }
+  public static var rules: MessageRules { MessageRules(36) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_token_request()
   }
@@ -1635,7 +1753,7 @@ extension CreateTokenRequest: @unsafe ProtobufCBacked {
 extension CreateTokenResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateTokenResponse
   public static var typeName: String { "carillon.v1.CreateTokenResponse" }
-  public static var rules: MessageRules { MessageRules(35) }
+  public static var rules: MessageRules { MessageRules(37) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_token_response()
   }
@@ -1688,7 +1806,7 @@ extension CreateTokenResponse: @unsafe ProtobufCBacked {
 extension ListTokensRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListTokensRequest
   public static var typeName: String { "carillon.v1.ListTokensRequest" }
-  public static var rules: MessageRules { MessageRules(36) }
+  public static var rules: MessageRules { MessageRules(38) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_tokens_request()
   }
@@ -1740,7 +1858,7 @@ extension ListTokensRequest: @unsafe ProtobufCBacked {
 extension ListTokensResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListTokensResponse
   public static var typeName: String { "carillon.v1.ListTokensResponse" }
-  public static var rules: MessageRules { MessageRules(37) }
+  public static var rules: MessageRules { MessageRules(39) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_tokens_response()
   }
@@ -1787,7 +1905,7 @@ extension ListTokensResponse: @unsafe ProtobufCBacked {
 extension RotateTokenRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RotateTokenRequest
   public static var typeName: String { "carillon.v1.RotateTokenRequest" }
-  public static var rules: MessageRules { MessageRules(38) }
+  public static var rules: MessageRules { MessageRules(40) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rotate_token_request()
   }
@@ -1840,7 +1958,7 @@ extension RotateTokenRequest: @unsafe ProtobufCBacked {
 extension RevokeTokenRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RevokeTokenRequest
   public static var typeName: String { "carillon.v1.RevokeTokenRequest" }
-  public static var rules: MessageRules { MessageRules(39) }
+  public static var rules: MessageRules { MessageRules(41) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__revoke_token_request()
   }
@@ -1884,7 +2002,7 @@ extension RevokeTokenRequest: @unsafe ProtobufCBacked {
 extension Binding: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Binding
   public static var typeName: String { "carillon.v1.Binding" }
-  public static var rules: MessageRules { MessageRules(40) }
+  public static var rules: MessageRules { MessageRules(42) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__binding()
   }
@@ -1995,7 +2113,7 @@ extension Binding: @unsafe ProtobufCBacked {
 extension Binding.Quota: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Binding__Quota
   public static var typeName: String { "carillon.v1.Binding.Quota" }
-  public static var rules: MessageRules { MessageRules(41) }
+  public static var rules: MessageRules { MessageRules(43) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__binding__quota()
   }
@@ -2038,7 +2156,7 @@ extension Binding.Quota: @unsafe ProtobufCBacked {
 extension CreateBindingRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateBindingRequest
   public static var typeName: String { "carillon.v1.CreateBindingRequest" }
-  public static var rules: MessageRules { MessageRules(42) }
+  public static var rules: MessageRules { MessageRules(44) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_binding_request()
   }
@@ -2079,7 +2197,7 @@ extension CreateBindingRequest: @unsafe ProtobufCBacked {
 extension ListBindingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListBindingsRequest
   public static var typeName: String { "carillon.v1.ListBindingsRequest" }
-  public static var rules: MessageRules { MessageRules(43) }
+  public static var rules: MessageRules { MessageRules(45) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_bindings_request()
   }
@@ -2131,7 +2249,7 @@ extension ListBindingsRequest: @unsafe ProtobufCBacked {
 extension ListBindingsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListBindingsResponse
   public static var typeName: String { "carillon.v1.ListBindingsResponse" }
-  public static var rules: MessageRules { MessageRules(44) }
+  public static var rules: MessageRules { MessageRules(46) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_bindings_response()
   }
@@ -2178,7 +2296,7 @@ extension ListBindingsResponse: @unsafe ProtobufCBacked {
 extension DeleteBindingRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteBindingRequest
   public static var typeName: String { "carillon.v1.DeleteBindingRequest" }
-  public static var rules: MessageRules { MessageRules(45) }
+  public static var rules: MessageRules { MessageRules(47) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_binding_request()
   }
@@ -2220,7 +2338,7 @@ extension DeleteBindingRequest: @unsafe ProtobufCBacked {
 extension SignInRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SignInRequest
   public static var typeName: String { "carillon.v1.SignInRequest" }
-  public static var rules: MessageRules { MessageRules(46) }
+  public static var rules: MessageRules { MessageRules(48) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__sign_in_request()
   }
@@ -2271,7 +2389,7 @@ extension SignInRequest: @unsafe ProtobufCBacked {
 extension SignOutRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SignOutRequest
   public static var typeName: String { "carillon.v1.SignOutRequest" }
-  public static var rules: MessageRules { MessageRules(47) }
+  public static var rules: MessageRules { MessageRules(49) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__sign_out_request()
   }
@@ -2305,7 +2423,7 @@ extension SignOutRequest: @unsafe ProtobufCBacked {
 extension Issuer: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Issuer
   public static var typeName: String { "carillon.v1.Issuer" }
-  public static var rules: MessageRules { MessageRules(48) }
+  public static var rules: MessageRules { MessageRules(50) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__issuer()
   }
@@ -2444,7 +2562,7 @@ extension Issuer: @unsafe ProtobufCBacked {
 extension CreateIssuerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateIssuerRequest
   public static var typeName: String { "carillon.v1.CreateIssuerRequest" }
-  public static var rules: MessageRules { MessageRules(49) }
+  public static var rules: MessageRules { MessageRules(51) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_issuer_request()
   }
@@ -2488,7 +2606,7 @@ extension CreateIssuerRequest: @unsafe ProtobufCBacked {
 extension GetIssuerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetIssuerRequest
   public static var typeName: String { "carillon.v1.GetIssuerRequest" }
-  public static var rules: MessageRules { MessageRules(50) }
+  public static var rules: MessageRules { MessageRules(52) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_issuer_request()
   }
@@ -2527,7 +2645,7 @@ extension GetIssuerRequest: @unsafe ProtobufCBacked {
 extension ListIssuersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListIssuersRequest
   public static var typeName: String { "carillon.v1.ListIssuersRequest" }
-  public static var rules: MessageRules { MessageRules(51) }
+  public static var rules: MessageRules { MessageRules(53) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_issuers_request()
   }
@@ -2579,7 +2697,7 @@ extension ListIssuersRequest: @unsafe ProtobufCBacked {
 extension ListIssuersResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListIssuersResponse
   public static var typeName: String { "carillon.v1.ListIssuersResponse" }
-  public static var rules: MessageRules { MessageRules(52) }
+  public static var rules: MessageRules { MessageRules(54) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_issuers_response()
   }
@@ -2626,7 +2744,7 @@ extension ListIssuersResponse: @unsafe ProtobufCBacked {
 extension UpdateIssuerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateIssuerRequest
   public static var typeName: String { "carillon.v1.UpdateIssuerRequest" }
-  public static var rules: MessageRules { MessageRules(53) }
+  public static var rules: MessageRules { MessageRules(55) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_issuer_request()
   }
@@ -2678,7 +2796,7 @@ extension UpdateIssuerRequest: @unsafe ProtobufCBacked {
 extension DeleteIssuerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteIssuerRequest
   public static var typeName: String { "carillon.v1.DeleteIssuerRequest" }
-  public static var rules: MessageRules { MessageRules(54) }
+  public static var rules: MessageRules { MessageRules(56) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_issuer_request()
   }
@@ -2723,7 +2841,7 @@ extension DeleteIssuerRequest: @unsafe ProtobufCBacked {
 extension GetSignInOptionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetSignInOptionsRequest
   public static var typeName: String { "carillon.v1.GetSignInOptionsRequest" }
-  public static var rules: MessageRules { MessageRules(55) }
+  public static var rules: MessageRules { MessageRules(57) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_sign_in_options_request()
   }
@@ -2765,7 +2883,7 @@ extension GetSignInOptionsRequest: @unsafe ProtobufCBacked {
 extension SignInOptions: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SignInOptions
   public static var typeName: String { "carillon.v1.SignInOptions" }
-  public static var rules: MessageRules { MessageRules(56) }
+  public static var rules: MessageRules { MessageRules(58) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__sign_in_options()
   }
@@ -2819,7 +2937,7 @@ extension SignInOptions: @unsafe ProtobufCBacked {
 extension BrowserLogin: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__BrowserLogin
   public static var typeName: String { "carillon.v1.BrowserLogin" }
-  public static var rules: MessageRules { MessageRules(57) }
+  public static var rules: MessageRules { MessageRules(59) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__browser_login()
   }
@@ -2871,7 +2989,7 @@ extension BrowserLogin: @unsafe ProtobufCBacked {
 extension Person: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Person
   public static var typeName: String { "carillon.v1.Person" }
-  public static var rules: MessageRules { MessageRules(58) }
+  public static var rules: MessageRules { MessageRules(60) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__person()
   }
@@ -2947,7 +3065,7 @@ extension Person: @unsafe ProtobufCBacked {
 extension SetLockOutRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SetLockOutRequest
   public static var typeName: String { "carillon.v1.SetLockOutRequest" }
-  public static var rules: MessageRules { MessageRules(59) }
+  public static var rules: MessageRules { MessageRules(61) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__set_lock_out_request()
   }
@@ -2989,7 +3107,7 @@ extension SetLockOutRequest: @unsafe ProtobufCBacked {
 extension ListPeopleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListPeopleRequest
   public static var typeName: String { "carillon.v1.ListPeopleRequest" }
-  public static var rules: MessageRules { MessageRules(60) }
+  public static var rules: MessageRules { MessageRules(62) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_people_request()
   }
@@ -3041,7 +3159,7 @@ extension ListPeopleRequest: @unsafe ProtobufCBacked {
 extension ListPeopleResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListPeopleResponse
   public static var typeName: String { "carillon.v1.ListPeopleResponse" }
-  public static var rules: MessageRules { MessageRules(61) }
+  public static var rules: MessageRules { MessageRules(63) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_people_response()
   }
@@ -3088,7 +3206,7 @@ extension ListPeopleResponse: @unsafe ProtobufCBacked {
 extension GetDisplayNamesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetDisplayNamesRequest
   public static var typeName: String { "carillon.v1.GetDisplayNamesRequest" }
-  public static var rules: MessageRules { MessageRules(62) }
+  public static var rules: MessageRules { MessageRules(64) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_display_names_request()
   }
@@ -3130,7 +3248,7 @@ extension GetDisplayNamesRequest: @unsafe ProtobufCBacked {
 extension DisplayNames: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DisplayNames
   public static var typeName: String { "carillon.v1.DisplayNames" }
-  public static var rules: MessageRules { MessageRules(63) }
+  public static var rules: MessageRules { MessageRules(65) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__display_names()
   }
@@ -3172,7 +3290,7 @@ extension DisplayNames: @unsafe ProtobufCBacked {
 extension ExchangeTokenRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExchangeTokenRequest
   public static var typeName: String { "carillon.v1.ExchangeTokenRequest" }
-  public static var rules: MessageRules { MessageRules(64) }
+  public static var rules: MessageRules { MessageRules(66) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__exchange_token_request()
   }
@@ -3240,7 +3358,7 @@ extension ExchangeTokenRequest: @unsafe ProtobufCBacked {
 extension WhoAmIRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WhoAmIRequest
   public static var typeName: String { "carillon.v1.WhoAmIRequest" }
-  public static var rules: MessageRules { MessageRules(65) }
+  public static var rules: MessageRules { MessageRules(67) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__who_am_irequest()
   }
@@ -3274,7 +3392,7 @@ extension WhoAmIRequest: @unsafe ProtobufCBacked {
 extension WhoAmIResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WhoAmIResponse
   public static var typeName: String { "carillon.v1.WhoAmIResponse" }
-  public static var rules: MessageRules { MessageRules(66) }
+  public static var rules: MessageRules { MessageRules(68) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__who_am_iresponse()
   }
@@ -3345,7 +3463,7 @@ extension WhoAmIResponse: @unsafe ProtobufCBacked {
 extension EnableAccessRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnableAccessRequest
   public static var typeName: String { "carillon.v1.EnableAccessRequest" }
-  public static var rules: MessageRules { MessageRules(67) }
+  public static var rules: MessageRules { MessageRules(69) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enable_access_request()
   }
@@ -3393,7 +3511,7 @@ extension EnableAccessRequest: @unsafe ProtobufCBacked {
 extension DisableAccessRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DisableAccessRequest
   public static var typeName: String { "carillon.v1.DisableAccessRequest" }
-  public static var rules: MessageRules { MessageRules(68) }
+  public static var rules: MessageRules { MessageRules(70) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__disable_access_request()
   }
@@ -3427,7 +3545,7 @@ extension DisableAccessRequest: @unsafe ProtobufCBacked {
 extension AccessStatus: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AccessStatus
   public static var typeName: String { "carillon.v1.AccessStatus" }
-  public static var rules: MessageRules { MessageRules(69) }
+  public static var rules: MessageRules { MessageRules(71) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__access_status()
   }
@@ -3471,7 +3589,7 @@ extension AccessStatus: @unsafe ProtobufCBacked {
 extension CheckAccessRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckAccessRequest
   public static var typeName: String { "carillon.v1.CheckAccessRequest" }
-  public static var rules: MessageRules { MessageRules(70) }
+  public static var rules: MessageRules { MessageRules(72) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_access_request()
   }
@@ -3520,7 +3638,7 @@ extension CheckAccessRequest: @unsafe ProtobufCBacked {
 extension CheckAccessResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckAccessResponse
   public static var typeName: String { "carillon.v1.CheckAccessResponse" }
-  public static var rules: MessageRules { MessageRules(71) }
+  public static var rules: MessageRules { MessageRules(73) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_access_response()
   }
@@ -3570,7 +3688,7 @@ extension CheckAccessResponse: @unsafe ProtobufCBacked {
 extension GetAccessReportRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetAccessReportRequest
   public static var typeName: String { "carillon.v1.GetAccessReportRequest" }
-  public static var rules: MessageRules { MessageRules(72) }
+  public static var rules: MessageRules { MessageRules(74) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_access_report_request()
   }
@@ -3604,7 +3722,7 @@ extension GetAccessReportRequest: @unsafe ProtobufCBacked {
 extension AccessReport: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AccessReport
   public static var typeName: String { "carillon.v1.AccessReport" }
-  public static var rules: MessageRules { MessageRules(73) }
+  public static var rules: MessageRules { MessageRules(75) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__access_report()
   }
@@ -3673,7 +3791,7 @@ extension AccessReport: @unsafe ProtobufCBacked {
 extension AccessReport.Caller: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AccessReport__Caller
   public static var typeName: String { "carillon.v1.AccessReport.Caller" }
-  public static var rules: MessageRules { MessageRules(74) }
+  public static var rules: MessageRules { MessageRules(76) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__access_report__caller()
   }
@@ -3731,7 +3849,7 @@ extension AccessReport.Caller: @unsafe ProtobufCBacked {
 extension AccessReport.Session: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AccessReport__Session
   public static var typeName: String { "carillon.v1.AccessReport.Session" }
-  public static var rules: MessageRules { MessageRules(75) }
+  public static var rules: MessageRules { MessageRules(77) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__access_report__session()
   }
@@ -3780,7 +3898,7 @@ extension AccessReport.Session: @unsafe ProtobufCBacked {
 extension AuditEvent: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AuditEvent
   public static var typeName: String { "carillon.v1.AuditEvent" }
-  public static var rules: MessageRules { MessageRules(76) }
+  public static var rules: MessageRules { MessageRules(78) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__audit_event()
   }
@@ -3881,7 +3999,7 @@ extension AuditEvent: @unsafe ProtobufCBacked {
 extension ListAuditEventsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListAuditEventsRequest
   public static var typeName: String { "carillon.v1.ListAuditEventsRequest" }
-  public static var rules: MessageRules { MessageRules(77) }
+  public static var rules: MessageRules { MessageRules(79) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_audit_events_request()
   }
@@ -3933,7 +4051,7 @@ extension ListAuditEventsRequest: @unsafe ProtobufCBacked {
 extension ListAuditEventsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListAuditEventsResponse
   public static var typeName: String { "carillon.v1.ListAuditEventsResponse" }
-  public static var rules: MessageRules { MessageRules(78) }
+  public static var rules: MessageRules { MessageRules(80) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_audit_events_response()
   }
@@ -3987,7 +4105,7 @@ extension ListAuditEventsResponse: @unsafe ProtobufCBacked {
 extension Team: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Team
   public static var typeName: String { "carillon.v1.Team" }
-  public static var rules: MessageRules { MessageRules(79) }
+  public static var rules: MessageRules { MessageRules(81) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__team()
   }
@@ -4179,7 +4297,7 @@ extension Team: @unsafe ProtobufCBacked {
 extension Team.Sync: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Team__Sync
   public static var typeName: String { "carillon.v1.Team.Sync" }
-  public static var rules: MessageRules { MessageRules(80) }
+  public static var rules: MessageRules { MessageRules(82) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__team__sync()
   }
@@ -4228,7 +4346,7 @@ extension Team.Sync: @unsafe ProtobufCBacked {
 extension Team.Reach: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Team__Reach
   public static var typeName: String { "carillon.v1.Team.Reach" }
-  public static var rules: MessageRules { MessageRules(81) }
+  public static var rules: MessageRules { MessageRules(83) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__team__reach()
   }
@@ -4318,7 +4436,7 @@ extension Team.Reach: @unsafe ProtobufCBacked {
 extension CreateTeamRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateTeamRequest
   public static var typeName: String { "carillon.v1.CreateTeamRequest" }
-  public static var rules: MessageRules { MessageRules(82) }
+  public static var rules: MessageRules { MessageRules(84) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_team_request()
   }
@@ -4362,7 +4480,7 @@ extension CreateTeamRequest: @unsafe ProtobufCBacked {
 extension GetTeamRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetTeamRequest
   public static var typeName: String { "carillon.v1.GetTeamRequest" }
-  public static var rules: MessageRules { MessageRules(83) }
+  public static var rules: MessageRules { MessageRules(85) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_team_request()
   }
@@ -4401,7 +4519,7 @@ extension GetTeamRequest: @unsafe ProtobufCBacked {
 extension ListTeamsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListTeamsRequest
   public static var typeName: String { "carillon.v1.ListTeamsRequest" }
-  public static var rules: MessageRules { MessageRules(84) }
+  public static var rules: MessageRules { MessageRules(86) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_teams_request()
   }
@@ -4453,7 +4571,7 @@ extension ListTeamsRequest: @unsafe ProtobufCBacked {
 extension ListTeamsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListTeamsResponse
   public static var typeName: String { "carillon.v1.ListTeamsResponse" }
-  public static var rules: MessageRules { MessageRules(85) }
+  public static var rules: MessageRules { MessageRules(87) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_teams_response()
   }
@@ -4500,7 +4618,7 @@ extension ListTeamsResponse: @unsafe ProtobufCBacked {
 extension UpdateTeamRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateTeamRequest
   public static var typeName: String { "carillon.v1.UpdateTeamRequest" }
-  public static var rules: MessageRules { MessageRules(86) }
+  public static var rules: MessageRules { MessageRules(88) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_team_request()
   }
@@ -4552,7 +4670,7 @@ extension UpdateTeamRequest: @unsafe ProtobufCBacked {
 extension DeleteTeamRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteTeamRequest
   public static var typeName: String { "carillon.v1.DeleteTeamRequest" }
-  public static var rules: MessageRules { MessageRules(87) }
+  public static var rules: MessageRules { MessageRules(89) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_team_request()
   }
@@ -4597,7 +4715,7 @@ extension DeleteTeamRequest: @unsafe ProtobufCBacked {
 extension RecordSyncRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RecordSyncRequest
   public static var typeName: String { "carillon.v1.RecordSyncRequest" }
-  public static var rules: MessageRules { MessageRules(88) }
+  public static var rules: MessageRules { MessageRules(90) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__record_sync_request()
   }

@@ -290,8 +290,10 @@ public struct ClusterMember: WireMessage {
   /// The estimated time until the node has received its snapshot or, after that, until it has caught up
   /// with the log. It is absent if the node is not catching up, or if there is no estimate.
   public var remaining: TimeSpan?
+  /// Whether the node was started with `--insecure`, which allows the cluster to stay open.
+  public var insecure: Bool = false
 
-  public init(name: String = "", id: UInt64 = 0, role: ClusterMember.Role = .unspecified, voter: Bool = false, address: String = "", up: Bool = false, seenTime: Instant? = nil, applied: UInt64 = 0, committed: UInt64 = 0, persisted: UInt64 = 0, lag: UInt64 = 0, logBytes: UInt64 = 0, stateBytes: UInt64 = 0, version: String = "", workers: UInt32 = 0, workersBusy: UInt32 = 0, uptime: TimeSpan? = nil, incarnation: UInt64 = 0, snapshotPercent: UInt32 = 0, promotes: Bool = false, replaces: UInt64 = 0, roundTrip: TimeSpan? = nil, term: UInt64 = 0, draining: Bool = false, match: UInt64 = 0, agreedIndex: UInt64 = 0, sinceTime: Instant? = nil, freeBytes: UInt64 = 0, disk: ClusterMember.DiskLevel = .unspecified, slowTurns: [Count] = [], certificateEndTime: Instant? = nil, transport: ClusterMember.Transport = .unspecified, consoleUrl: String = "", certificates: [CertificateTerm] = [], impairment: ClusterMember.Impairment = .unspecified, syncDuration: TimeSpan? = nil, remaining: TimeSpan? = nil) {
+  public init(name: String = "", id: UInt64 = 0, role: ClusterMember.Role = .unspecified, voter: Bool = false, address: String = "", up: Bool = false, seenTime: Instant? = nil, applied: UInt64 = 0, committed: UInt64 = 0, persisted: UInt64 = 0, lag: UInt64 = 0, logBytes: UInt64 = 0, stateBytes: UInt64 = 0, version: String = "", workers: UInt32 = 0, workersBusy: UInt32 = 0, uptime: TimeSpan? = nil, incarnation: UInt64 = 0, snapshotPercent: UInt32 = 0, promotes: Bool = false, replaces: UInt64 = 0, roundTrip: TimeSpan? = nil, term: UInt64 = 0, draining: Bool = false, match: UInt64 = 0, agreedIndex: UInt64 = 0, sinceTime: Instant? = nil, freeBytes: UInt64 = 0, disk: ClusterMember.DiskLevel = .unspecified, slowTurns: [Count] = [], certificateEndTime: Instant? = nil, transport: ClusterMember.Transport = .unspecified, consoleUrl: String = "", certificates: [CertificateTerm] = [], impairment: ClusterMember.Impairment = .unspecified, syncDuration: TimeSpan? = nil, remaining: TimeSpan? = nil, insecure: Bool = false) {
     self.name = name
     self.id = id
     self.role = role
@@ -329,6 +331,7 @@ public struct ClusterMember: WireMessage {
     self.impairment = impairment
     self.syncDuration = syncDuration
     self.remaining = remaining
+    self.insecure = insecure
   }
 
   public init() {}
@@ -1044,12 +1047,16 @@ public struct ReleaseRequest: WireMessage {
   /// When the old cluster stopped. The runs that were scheduled up to this time are skipped as
   /// ALREADY_RAN, and `make_up` applies only to later ones. It must be between the backup and now.
   public var lossTime: Instant?
+  /// If true, the runs that the old cluster may have started run again. By default, they become dead letters
+  /// with the reason MAY_HAVE_RUN, unless their job repeats lost attempts.
+  public var repeatRuns: Bool = false
 
-  public init(validateOnly: Bool = false, makeUp: ReleaseRequest.MakeUp = .unspecified, rerunRunning: Bool = false, lossTime: Instant? = nil) {
+  public init(validateOnly: Bool = false, makeUp: ReleaseRequest.MakeUp = .unspecified, rerunRunning: Bool = false, lossTime: Instant? = nil, repeatRuns: Bool = false) {
     self.validateOnly = validateOnly
     self.makeUp = makeUp
     self.rerunRunning = rerunRunning
     self.lossTime = lossTime
+    self.repeatRuns = repeatRuns
   }
 
   public init() {}
@@ -1187,7 +1194,7 @@ public struct ZoneData: WireMessage {
 extension ClusterMember: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ClusterMember
   public static var typeName: String { "carillon.v1.ClusterMember" }
-  public static var rules: MessageRules { MessageRules(264) }
+  public static var rules: MessageRules { MessageRules(266) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cluster_member()
   }
@@ -1246,6 +1253,7 @@ extension ClusterMember: @unsafe ProtobufCBacked {
     self.impairment = ClusterMember.Impairment(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.impairment.rawValue))
     if unsafe c.pointee.sync_duration != nil { self.syncDuration = try unsafe Reading.timeout(c.pointee.sync_duration, "sync_duration") }
     if unsafe c.pointee.remaining != nil { self.remaining = try unsafe Reading.timeout(c.pointee.remaining, "remaining") }
+    self.insecure = unsafe c.pointee.insecure != 0
   }
 
   @inline(never)
@@ -1316,6 +1324,7 @@ extension ClusterMember: @unsafe ProtobufCBacked {
     if let remaining {
       unsafe c.pointee.remaining = Writing.timeout(remaining)
     }
+    unsafe c.pointee.insecure = insecure ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1357,6 +1366,7 @@ extension ClusterMember: @unsafe ProtobufCBacked {
     writer.field("impairment", impairment)
     writer.field("syncDuration", syncDuration)
     writer.field("remaining", remaining)
+    writer.field("insecure", insecure)
     writer.endObject()
   }
 }
@@ -1364,7 +1374,7 @@ extension ClusterMember: @unsafe ProtobufCBacked {
 extension CertificateTerm: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CertificateTerm
   public static var typeName: String { "carillon.v1.CertificateTerm" }
-  public static var rules: MessageRules { MessageRules(265) }
+  public static var rules: MessageRules { MessageRules(267) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__certificate_term()
   }
@@ -1416,7 +1426,7 @@ extension CertificateTerm: @unsafe ProtobufCBacked {
 extension GetStatusRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetStatusRequest
   public static var typeName: String { "carillon.v1.GetStatusRequest" }
-  public static var rules: MessageRules { MessageRules(266) }
+  public static var rules: MessageRules { MessageRules(268) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_status_request()
   }
@@ -1459,7 +1469,7 @@ extension GetStatusRequest: @unsafe ProtobufCBacked {
 extension Alert: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Alert
   public static var typeName: String { "carillon.v1.Alert" }
-  public static var rules: MessageRules { MessageRules(267) }
+  public static var rules: MessageRules { MessageRules(269) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__alert()
   }
@@ -1523,7 +1533,7 @@ extension Alert: @unsafe ProtobufCBacked {
 extension ClusterStatus: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ClusterStatus
   public static var typeName: String { "carillon.v1.ClusterStatus" }
-  public static var rules: MessageRules { MessageRules(268) }
+  public static var rules: MessageRules { MessageRules(270) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cluster_status()
   }
@@ -1714,7 +1724,7 @@ extension ClusterStatus: @unsafe ProtobufCBacked {
 extension ListMembersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListMembersRequest
   public static var typeName: String { "carillon.v1.ListMembersRequest" }
-  public static var rules: MessageRules { MessageRules(269) }
+  public static var rules: MessageRules { MessageRules(271) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_members_request()
   }
@@ -1748,7 +1758,7 @@ extension ListMembersRequest: @unsafe ProtobufCBacked {
 extension ListMembersResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListMembersResponse
   public static var typeName: String { "carillon.v1.ListMembersResponse" }
-  public static var rules: MessageRules { MessageRules(270) }
+  public static var rules: MessageRules { MessageRules(272) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_members_response()
   }
@@ -1796,7 +1806,7 @@ extension ListMembersResponse: @unsafe ProtobufCBacked {
 extension GetEndpointsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetEndpointsRequest
   public static var typeName: String { "carillon.v1.GetEndpointsRequest" }
-  public static var rules: MessageRules { MessageRules(271) }
+  public static var rules: MessageRules { MessageRules(273) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_endpoints_request()
   }
@@ -1838,7 +1848,7 @@ extension GetEndpointsRequest: @unsafe ProtobufCBacked {
 extension Endpoints: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Endpoints
   public static var typeName: String { "carillon.v1.Endpoints" }
-  public static var rules: MessageRules { MessageRules(272) }
+  public static var rules: MessageRules { MessageRules(274) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__endpoints()
   }
@@ -1909,7 +1919,7 @@ extension Endpoints: @unsafe ProtobufCBacked {
 extension AddMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AddMemberRequest
   public static var typeName: String { "carillon.v1.AddMemberRequest" }
-  public static var rules: MessageRules { MessageRules(273) }
+  public static var rules: MessageRules { MessageRules(275) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__add_member_request()
   }
@@ -1962,7 +1972,7 @@ extension AddMemberRequest: @unsafe ProtobufCBacked {
 extension PromoteMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PromoteMemberRequest
   public static var typeName: String { "carillon.v1.PromoteMemberRequest" }
-  public static var rules: MessageRules { MessageRules(274) }
+  public static var rules: MessageRules { MessageRules(276) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__promote_member_request()
   }
@@ -2007,7 +2017,7 @@ extension PromoteMemberRequest: @unsafe ProtobufCBacked {
 extension MoveMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__MoveMemberRequest
   public static var typeName: String { "carillon.v1.MoveMemberRequest" }
-  public static var rules: MessageRules { MessageRules(275) }
+  public static var rules: MessageRules { MessageRules(277) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__move_member_request()
   }
@@ -2054,7 +2064,7 @@ extension MoveMemberRequest: @unsafe ProtobufCBacked {
 extension RemoveMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RemoveMemberRequest
   public static var typeName: String { "carillon.v1.RemoveMemberRequest" }
-  public static var rules: MessageRules { MessageRules(276) }
+  public static var rules: MessageRules { MessageRules(278) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__remove_member_request()
   }
@@ -2099,7 +2109,7 @@ extension RemoveMemberRequest: @unsafe ProtobufCBacked {
 extension ReplaceMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReplaceMemberRequest
   public static var typeName: String { "carillon.v1.ReplaceMemberRequest" }
-  public static var rules: MessageRules { MessageRules(277) }
+  public static var rules: MessageRules { MessageRules(279) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__replace_member_request()
   }
@@ -2154,7 +2164,7 @@ extension ReplaceMemberRequest: @unsafe ProtobufCBacked {
 extension ReplaceMemberResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReplaceMemberResponse
   public static var typeName: String { "carillon.v1.ReplaceMemberResponse" }
-  public static var rules: MessageRules { MessageRules(278) }
+  public static var rules: MessageRules { MessageRules(280) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__replace_member_response()
   }
@@ -2201,7 +2211,7 @@ extension ReplaceMemberResponse: @unsafe ProtobufCBacked {
 extension TransferLeadershipRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TransferLeadershipRequest
   public static var typeName: String { "carillon.v1.TransferLeadershipRequest" }
-  public static var rules: MessageRules { MessageRules(279) }
+  public static var rules: MessageRules { MessageRules(281) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__transfer_leadership_request()
   }
@@ -2240,7 +2250,7 @@ extension TransferLeadershipRequest: @unsafe ProtobufCBacked {
 extension TransferLeadershipResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TransferLeadershipResponse
   public static var typeName: String { "carillon.v1.TransferLeadershipResponse" }
-  public static var rules: MessageRules { MessageRules(280) }
+  public static var rules: MessageRules { MessageRules(282) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__transfer_leadership_response()
   }
@@ -2287,7 +2297,7 @@ extension TransferLeadershipResponse: @unsafe ProtobufCBacked {
 extension CheckConsistencyRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckConsistencyRequest
   public static var typeName: String { "carillon.v1.CheckConsistencyRequest" }
-  public static var rules: MessageRules { MessageRules(281) }
+  public static var rules: MessageRules { MessageRules(283) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_request()
   }
@@ -2324,7 +2334,7 @@ extension CheckConsistencyRequest: @unsafe ProtobufCBacked {
 extension CheckConsistencyResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckConsistencyResponse
   public static var typeName: String { "carillon.v1.CheckConsistencyResponse" }
-  public static var rules: MessageRules { MessageRules(282) }
+  public static var rules: MessageRules { MessageRules(284) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_response()
   }
@@ -2372,7 +2382,7 @@ extension CheckConsistencyResponse: @unsafe ProtobufCBacked {
 extension CheckConsistencyResponse.NodeDigest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckConsistencyResponse__NodeDigest
   public static var typeName: String { "carillon.v1.CheckConsistencyResponse.NodeDigest" }
-  public static var rules: MessageRules { MessageRules(283) }
+  public static var rules: MessageRules { MessageRules(285) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_response__node_digest()
   }
@@ -2429,7 +2439,7 @@ extension CheckConsistencyResponse.NodeDigest: @unsafe ProtobufCBacked {
 extension ConfirmTimeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConfirmTimeRequest
   public static var typeName: String { "carillon.v1.ConfirmTimeRequest" }
-  public static var rules: MessageRules { MessageRules(284) }
+  public static var rules: MessageRules { MessageRules(286) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__confirm_time_request()
   }
@@ -2466,7 +2476,7 @@ extension ConfirmTimeRequest: @unsafe ProtobufCBacked {
 extension ConfirmTimeResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConfirmTimeResponse
   public static var typeName: String { "carillon.v1.ConfirmTimeResponse" }
-  public static var rules: MessageRules { MessageRules(285) }
+  public static var rules: MessageRules { MessageRules(287) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__confirm_time_response()
   }
@@ -2510,7 +2520,7 @@ extension ConfirmTimeResponse: @unsafe ProtobufCBacked {
 extension ReleaseRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseRequest
   public static var typeName: String { "carillon.v1.ReleaseRequest" }
-  public static var rules: MessageRules { MessageRules(286) }
+  public static var rules: MessageRules { MessageRules(288) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_request()
   }
@@ -2532,6 +2542,7 @@ extension ReleaseRequest: @unsafe ProtobufCBacked {
     self.makeUp = ReleaseRequest.MakeUp(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.make_up.rawValue))
     self.rerunRunning = unsafe c.pointee.rerun_running != 0
     if unsafe c.pointee.loss_time != nil { self.lossTime = try unsafe Reading.instant(c.pointee.loss_time, "loss_time") }
+    self.repeatRuns = unsafe c.pointee.repeat_runs != 0
   }
 
   @inline(never)
@@ -2543,6 +2554,7 @@ extension ReleaseRequest: @unsafe ProtobufCBacked {
     if let lossTime {
       unsafe c.pointee.loss_time = Writing.instant(lossTime)
     }
+    unsafe c.pointee.repeat_runs = repeatRuns ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2551,6 +2563,7 @@ extension ReleaseRequest: @unsafe ProtobufCBacked {
     writer.field("makeUp", makeUp)
     writer.field("rerunRunning", rerunRunning)
     writer.field("lossTime", lossTime)
+    writer.field("repeatRuns", repeatRuns)
     writer.endObject()
   }
 }
@@ -2558,7 +2571,7 @@ extension ReleaseRequest: @unsafe ProtobufCBacked {
 extension ReleaseResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseResponse
   public static var typeName: String { "carillon.v1.ReleaseResponse" }
-  public static var rules: MessageRules { MessageRules(287) }
+  public static var rules: MessageRules { MessageRules(289) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_response()
   }
@@ -2629,7 +2642,7 @@ extension ReleaseResponse: @unsafe ProtobufCBacked {
 extension ReleaseResponse.PossibleRuns: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseResponse__PossibleRuns
   public static var typeName: String { "carillon.v1.ReleaseResponse.PossibleRuns" }
-  public static var rules: MessageRules { MessageRules(288) }
+  public static var rules: MessageRules { MessageRules(290) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_response__possible_runs()
   }
@@ -2686,7 +2699,7 @@ extension ReleaseResponse.PossibleRuns: @unsafe ProtobufCBacked {
 extension UpdateZonesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesRequest
   public static var typeName: String { "carillon.v1.UpdateZonesRequest" }
-  public static var rules: MessageRules { MessageRules(289) }
+  public static var rules: MessageRules { MessageRules(291) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_request()
   }
@@ -2731,7 +2744,7 @@ extension UpdateZonesRequest: @unsafe ProtobufCBacked {
 extension UpdateZonesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesResponse
   public static var typeName: String { "carillon.v1.UpdateZonesResponse" }
-  public static var rules: MessageRules { MessageRules(290) }
+  public static var rules: MessageRules { MessageRules(292) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_response()
   }
@@ -2780,7 +2793,7 @@ extension UpdateZonesResponse: @unsafe ProtobufCBacked {
 extension UpdateZonesResponse.Move: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesResponse__Move
   public static var typeName: String { "carillon.v1.UpdateZonesResponse.Move" }
-  public static var rules: MessageRules { MessageRules(291) }
+  public static var rules: MessageRules { MessageRules(293) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_response__move()
   }
@@ -2829,7 +2842,7 @@ extension UpdateZonesResponse.Move: @unsafe ProtobufCBacked {
 extension GetZonesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetZonesRequest
   public static var typeName: String { "carillon.v1.GetZonesRequest" }
-  public static var rules: MessageRules { MessageRules(292) }
+  public static var rules: MessageRules { MessageRules(294) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_zones_request()
   }
@@ -2863,7 +2876,7 @@ extension GetZonesRequest: @unsafe ProtobufCBacked {
 extension ZoneData: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ZoneData
   public static var typeName: String { "carillon.v1.ZoneData" }
-  public static var rules: MessageRules { MessageRules(293) }
+  public static var rules: MessageRules { MessageRules(295) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__zone_data()
   }

@@ -752,7 +752,7 @@ public struct DiscardDeadLettersRequest: WireMessage {
 extension Consumer: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Consumer
   public static var typeName: String { "carillon.v1.Consumer" }
-  public static var rules: MessageRules { MessageRules(320) }
+  public static var rules: MessageRules { MessageRules(322) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consumer()
   }
@@ -966,7 +966,7 @@ extension Consumer: @unsafe ProtobufCBacked {
 extension CreateConsumerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateConsumerRequest
   public static var typeName: String { "carillon.v1.CreateConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(321) }
+  public static var rules: MessageRules { MessageRules(323) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_consumer_request()
   }
@@ -1010,7 +1010,7 @@ extension CreateConsumerRequest: @unsafe ProtobufCBacked {
 extension GetConsumerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetConsumerRequest
   public static var typeName: String { "carillon.v1.GetConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(322) }
+  public static var rules: MessageRules { MessageRules(324) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_consumer_request()
   }
@@ -1049,7 +1049,7 @@ extension GetConsumerRequest: @unsafe ProtobufCBacked {
 extension ListConsumersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListConsumersRequest
   public static var typeName: String { "carillon.v1.ListConsumersRequest" }
-  public static var rules: MessageRules { MessageRules(323) }
+  public static var rules: MessageRules { MessageRules(325) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_consumers_request()
   }
@@ -1101,7 +1101,7 @@ extension ListConsumersRequest: @unsafe ProtobufCBacked {
 extension ListConsumersResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListConsumersResponse
   public static var typeName: String { "carillon.v1.ListConsumersResponse" }
-  public static var rules: MessageRules { MessageRules(324) }
+  public static var rules: MessageRules { MessageRules(326) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_consumers_response()
   }
@@ -1148,7 +1148,7 @@ extension ListConsumersResponse: @unsafe ProtobufCBacked {
 extension UpdateConsumerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateConsumerRequest
   public static var typeName: String { "carillon.v1.UpdateConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(325) }
+  public static var rules: MessageRules { MessageRules(327) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_consumer_request()
   }
@@ -1200,7 +1200,7 @@ extension UpdateConsumerRequest: @unsafe ProtobufCBacked {
 extension DeleteConsumerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteConsumerRequest
   public static var typeName: String { "carillon.v1.DeleteConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(326) }
+  public static var rules: MessageRules { MessageRules(328) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_consumer_request()
   }
@@ -1245,7 +1245,7 @@ extension DeleteConsumerRequest: @unsafe ProtobufCBacked {
 extension PauseConsumerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PauseConsumerRequest
   public static var typeName: String { "carillon.v1.PauseConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(327) }
+  public static var rules: MessageRules { MessageRules(329) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__pause_consumer_request()
   }
@@ -1294,7 +1294,7 @@ extension PauseConsumerRequest: @unsafe ProtobufCBacked {
 extension ResumeConsumerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResumeConsumerRequest
   public static var typeName: String { "carillon.v1.ResumeConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(328) }
+  public static var rules: MessageRules { MessageRules(330) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resume_consumer_request()
   }
@@ -1333,7 +1333,7 @@ extension ResumeConsumerRequest: @unsafe ProtobufCBacked {
 extension SeekConsumerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SeekConsumerRequest
   public static var typeName: String { "carillon.v1.SeekConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(329) }
+  public static var rules: MessageRules { MessageRules(331) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__seek_consumer_request()
   }
@@ -1398,7 +1398,7 @@ extension SeekConsumerRequest: @unsafe ProtobufCBacked {
 extension Delivery: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Delivery
   public static var typeName: String { "carillon.v1.Delivery" }
-  public static var rules: MessageRules { MessageRules(330) }
+  public static var rules: MessageRules { MessageRules(332) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delivery()
   }
@@ -1455,7 +1455,7 @@ extension Delivery: @unsafe ProtobufCBacked {
 extension FetchRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FetchRequest
   public static var typeName: String { "carillon.v1.FetchRequest" }
-  public static var rules: MessageRules { MessageRules(331) }
+  public static var rules: MessageRules { MessageRules(333) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fetch_request()
   }
@@ -1502,7 +1502,7 @@ extension FetchRequest: @unsafe ProtobufCBacked {
 extension FetchResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FetchResponse
   public static var typeName: String { "carillon.v1.FetchResponse" }
-  public static var rules: MessageRules { MessageRules(332) }
+  public static var rules: MessageRules { MessageRules(334) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fetch_response()
   }
@@ -1551,7 +1551,7 @@ extension FetchResponse: @unsafe ProtobufCBacked {
 extension DeliveryMark: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeliveryMark
   public static var typeName: String { "carillon.v1.DeliveryMark" }
-  public static var rules: MessageRules { MessageRules(333) }
+  public static var rules: MessageRules { MessageRules(335) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delivery_mark()
   }
@@ -1591,7 +1591,7 @@ extension DeliveryMark: @unsafe ProtobufCBacked {
 extension ConsumeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConsumeRequest
   public static var typeName: String { "carillon.v1.ConsumeRequest" }
-  public static var rules: MessageRules { MessageRules(334) }
+  public static var rules: MessageRules { MessageRules(336) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_request()
   }
@@ -1665,7 +1665,7 @@ extension ConsumeRequest: @unsafe ProtobufCBacked {
 extension ConsumeRequest.Open: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConsumeRequest__Open
   public static var typeName: String { "carillon.v1.ConsumeRequest.Open" }
-  public static var rules: MessageRules { MessageRules(335) }
+  public static var rules: MessageRules { MessageRules(337) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_request__open()
   }
@@ -1704,7 +1704,7 @@ extension ConsumeRequest.Open: @unsafe ProtobufCBacked {
 extension ConsumeRequest.Credit: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConsumeRequest__Credit
   public static var typeName: String { "carillon.v1.ConsumeRequest.Credit" }
-  public static var rules: MessageRules { MessageRules(336) }
+  public static var rules: MessageRules { MessageRules(338) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_request__credit()
   }
@@ -1741,7 +1741,7 @@ extension ConsumeRequest.Credit: @unsafe ProtobufCBacked {
 extension ConsumeRequest.Marks: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConsumeRequest__Marks
   public static var typeName: String { "carillon.v1.ConsumeRequest.Marks" }
-  public static var rules: MessageRules { MessageRules(337) }
+  public static var rules: MessageRules { MessageRules(339) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_request__marks()
   }
@@ -1783,7 +1783,7 @@ extension ConsumeRequest.Marks: @unsafe ProtobufCBacked {
 extension ConsumeRequest.Rejection: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConsumeRequest__Rejection
   public static var typeName: String { "carillon.v1.ConsumeRequest.Rejection" }
-  public static var rules: MessageRules { MessageRules(338) }
+  public static var rules: MessageRules { MessageRules(340) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_request__rejection()
   }
@@ -1838,7 +1838,7 @@ extension ConsumeRequest.Rejection: @unsafe ProtobufCBacked {
 extension ConsumeResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConsumeResponse
   public static var typeName: String { "carillon.v1.ConsumeResponse" }
-  public static var rules: MessageRules { MessageRules(339) }
+  public static var rules: MessageRules { MessageRules(341) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_response()
   }
@@ -1909,7 +1909,7 @@ extension ConsumeResponse: @unsafe ProtobufCBacked {
 extension ConsumeResponse.Result: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConsumeResponse__Result
   public static var typeName: String { "carillon.v1.ConsumeResponse.Result" }
-  public static var rules: MessageRules { MessageRules(340) }
+  public static var rules: MessageRules { MessageRules(342) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_response__result()
   }
@@ -1961,7 +1961,7 @@ extension ConsumeResponse.Result: @unsafe ProtobufCBacked {
 extension AcknowledgeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AcknowledgeRequest
   public static var typeName: String { "carillon.v1.AcknowledgeRequest" }
-  public static var rules: MessageRules { MessageRules(341) }
+  public static var rules: MessageRules { MessageRules(343) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__acknowledge_request()
   }
@@ -2011,7 +2011,7 @@ extension AcknowledgeRequest: @unsafe ProtobufCBacked {
 extension AcknowledgeResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AcknowledgeResponse
   public static var typeName: String { "carillon.v1.AcknowledgeResponse" }
-  public static var rules: MessageRules { MessageRules(342) }
+  public static var rules: MessageRules { MessageRules(344) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__acknowledge_response()
   }
@@ -2056,7 +2056,7 @@ extension AcknowledgeResponse: @unsafe ProtobufCBacked {
 extension RejectRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RejectRequest
   public static var typeName: String { "carillon.v1.RejectRequest" }
-  public static var rules: MessageRules { MessageRules(343) }
+  public static var rules: MessageRules { MessageRules(345) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__reject_request()
   }
@@ -2116,7 +2116,7 @@ extension RejectRequest: @unsafe ProtobufCBacked {
 extension RejectResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RejectResponse
   public static var typeName: String { "carillon.v1.RejectResponse" }
-  public static var rules: MessageRules { MessageRules(344) }
+  public static var rules: MessageRules { MessageRules(346) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__reject_response()
   }
@@ -2158,7 +2158,7 @@ extension RejectResponse: @unsafe ProtobufCBacked {
 extension ReleaseDeliveriesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseDeliveriesRequest
   public static var typeName: String { "carillon.v1.ReleaseDeliveriesRequest" }
-  public static var rules: MessageRules { MessageRules(345) }
+  public static var rules: MessageRules { MessageRules(347) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_deliveries_request()
   }
@@ -2205,7 +2205,7 @@ extension ReleaseDeliveriesRequest: @unsafe ProtobufCBacked {
 extension ReleaseDeliveriesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseDeliveriesResponse
   public static var typeName: String { "carillon.v1.ReleaseDeliveriesResponse" }
-  public static var rules: MessageRules { MessageRules(346) }
+  public static var rules: MessageRules { MessageRules(348) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_deliveries_response()
   }
@@ -2247,7 +2247,7 @@ extension ReleaseDeliveriesResponse: @unsafe ProtobufCBacked {
 extension ExtendDeliveriesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExtendDeliveriesRequest
   public static var typeName: String { "carillon.v1.ExtendDeliveriesRequest" }
-  public static var rules: MessageRules { MessageRules(347) }
+  public static var rules: MessageRules { MessageRules(349) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend_deliveries_request()
   }
@@ -2299,7 +2299,7 @@ extension ExtendDeliveriesRequest: @unsafe ProtobufCBacked {
 extension ExtendDeliveriesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExtendDeliveriesResponse
   public static var typeName: String { "carillon.v1.ExtendDeliveriesResponse" }
-  public static var rules: MessageRules { MessageRules(348) }
+  public static var rules: MessageRules { MessageRules(350) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend_deliveries_response()
   }
@@ -2346,7 +2346,7 @@ extension ExtendDeliveriesResponse: @unsafe ProtobufCBacked {
 extension DeadLetter: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeadLetter
   public static var typeName: String { "carillon.v1.DeadLetter" }
-  public static var rules: MessageRules { MessageRules(349) }
+  public static var rules: MessageRules { MessageRules(351) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__dead_letter()
   }
@@ -2400,7 +2400,7 @@ extension DeadLetter: @unsafe ProtobufCBacked {
 extension ListDeadLettersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListDeadLettersRequest
   public static var typeName: String { "carillon.v1.ListDeadLettersRequest" }
-  public static var rules: MessageRules { MessageRules(350) }
+  public static var rules: MessageRules { MessageRules(352) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_dead_letters_request()
   }
@@ -2457,7 +2457,7 @@ extension ListDeadLettersRequest: @unsafe ProtobufCBacked {
 extension ListDeadLettersResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListDeadLettersResponse
   public static var typeName: String { "carillon.v1.ListDeadLettersResponse" }
-  public static var rules: MessageRules { MessageRules(351) }
+  public static var rules: MessageRules { MessageRules(353) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_dead_letters_response()
   }
@@ -2504,7 +2504,7 @@ extension ListDeadLettersResponse: @unsafe ProtobufCBacked {
 extension RequeueDeadLettersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeueDeadLettersRequest
   public static var typeName: String { "carillon.v1.RequeueDeadLettersRequest" }
-  public static var rules: MessageRules { MessageRules(352) }
+  public static var rules: MessageRules { MessageRules(354) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_dead_letters_request()
   }
@@ -2553,7 +2553,7 @@ extension RequeueDeadLettersRequest: @unsafe ProtobufCBacked {
 extension DiscardDeadLettersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiscardDeadLettersRequest
   public static var typeName: String { "carillon.v1.DiscardDeadLettersRequest" }
-  public static var rules: MessageRules { MessageRules(353) }
+  public static var rules: MessageRules { MessageRules(355) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_dead_letters_request()
   }

@@ -655,12 +655,10 @@ extension Internal {
     public var nodeKeys: [Label] = []
     /// The revision of the access table from which `node_keys` comes.
     public var accessRevision: UInt64 = 0
-    /// For a new member that has proved its name over TLS: the file with the keys for secrets.
-    public var secretKeys: Bytes = []
-    /// For the same member: the private key of the cluster's own certificate authority.
-    public var authorityKey: Bytes = []
+    /// For a new member that has proved its name over TLS: the cluster's private keys.
+    public var keys: Internal.PrivateKeys?
 
-    public init(clusterHigh: UInt64 = 0, clusterLow: UInt64 = 0, node: UInt64 = 0, peers: [Internal.PeerAddress] = [], leader: UInt64 = 0, term: UInt64 = 0, clusterName: String = "", address: String = "", addressIndex: UInt64 = 0, nodeKeys: [Label] = [], accessRevision: UInt64 = 0, secretKeys: Bytes = [], authorityKey: Bytes = []) {
+    public init(clusterHigh: UInt64 = 0, clusterLow: UInt64 = 0, node: UInt64 = 0, peers: [Internal.PeerAddress] = [], leader: UInt64 = 0, term: UInt64 = 0, clusterName: String = "", address: String = "", addressIndex: UInt64 = 0, nodeKeys: [Label] = [], accessRevision: UInt64 = 0, keys: Internal.PrivateKeys? = nil) {
       self.clusterHigh = clusterHigh
       self.clusterLow = clusterLow
       self.node = node
@@ -672,8 +670,50 @@ extension Internal {
       self.addressIndex = addressIndex
       self.nodeKeys = nodeKeys
       self.accessRevision = accessRevision
-      self.secretKeys = secretKeys
-      self.authorityKey = authorityKey
+      self.keys = keys
+    }
+
+    public init() {}
+  }
+
+  /// The private keys that all nodes have. Backups contain this message too, so it must stay readable.
+  public struct PrivateKeys: WireMessage {
+    /// The file with the keys for secrets.
+    public var secrets: Bytes = []
+    /// The file with the key and the certificates of the cluster's own certificate authority (CA).
+    public var authority: Bytes = []
+
+    public init(secrets: Bytes = [], authority: Bytes = []) {
+      self.secrets = secrets
+      self.authority = authority
+    }
+
+    public init() {}
+  }
+
+  public struct ShareKeysRequest: WireMessage {
+    /// The SHA-256 hash of the caller's own `PrivateKeys`.
+    public var digest: Bytes = []
+
+    public init(digest: Bytes = []) {
+      self.digest = digest
+    }
+
+    public init() {}
+  }
+
+  public struct ShareKeysResponse: WireMessage {
+    /// The receiver's keys, unless they have that digest.
+    public var keys: Internal.PrivateKeys?
+    /// The hash of the receiver's public key, if the cluster's own CA has issued its certificate.
+    public var ownKey: Bytes = []
+    /// The fingerprint of that CA.
+    public var authority: Bytes = []
+
+    public init(keys: Internal.PrivateKeys? = nil, ownKey: Bytes = [], authority: Bytes = []) {
+      self.keys = keys
+      self.ownKey = ownKey
+      self.authority = authority
     }
 
     public init() {}
@@ -2437,8 +2477,9 @@ extension Internal.JoinResponse: @unsafe ProtobufCBacked {
       self.nodeKeys = try unsafe Reading.labels(c.pointee.n_node_keys, "node_keys") { place in unsafe (c.pointee.node_keys[place]?.pointee.key, c.pointee.node_keys[place]?.pointee.value) }
     }
     self.accessRevision = unsafe c.pointee.access_revision
-    if unsafe c.pointee.secret_keys.len > 0 { self.secretKeys = unsafe Reading.bytes(c.pointee.secret_keys) }
-    if unsafe c.pointee.authority_key.len > 0 { self.authorityKey = unsafe Reading.bytes(c.pointee.authority_key) }
+    if unsafe c.pointee.keys != nil {
+      self.keys = try unsafe Reading.message(c.pointee.keys, "keys")
+    }
   }
 
   @inline(never)
@@ -2469,11 +2510,8 @@ extension Internal.JoinResponse: @unsafe ProtobufCBacked {
       }
     }
     unsafe c.pointee.access_revision = accessRevision
-    if !secretKeys.isEmpty {
-      unsafe c.pointee.secret_keys = Writing.bytes(secretKeys)
-    }
-    if !authorityKey.isEmpty {
-      unsafe c.pointee.authority_key = Writing.bytes(authorityKey)
+    if let keys {
+      unsafe c.pointee.keys = Writing.message(keys)
     }
   }
 
@@ -2490,8 +2528,138 @@ extension Internal.JoinResponse: @unsafe ProtobufCBacked {
     writer.field("addressIndex", addressIndex)
     writer.field("nodeKeys", labels: nodeKeys)
     writer.field("accessRevision", accessRevision)
-    writer.field("secretKeys", secretKeys)
-    writer.field("authorityKey", authorityKey)
+    writer.field("keys", keys)
+    writer.endObject()
+  }
+}
+
+extension Internal.PrivateKeys: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__Internal__V1__PrivateKeys
+  public static var typeName: String { "carillon.internal.v1.PrivateKeys" }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__internal__v1__private_keys()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.secrets.len > 0 { self.secrets = unsafe Reading.bytes(c.pointee.secrets) }
+    if unsafe c.pointee.authority.len > 0 { self.authority = unsafe Reading.bytes(c.pointee.authority) }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__internal__v1__private_keys__init(c)
+    if !secrets.isEmpty {
+      unsafe c.pointee.secrets = Writing.bytes(secrets)
+    }
+    if !authority.isEmpty {
+      unsafe c.pointee.authority = Writing.bytes(authority)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("secrets", secrets)
+    writer.field("authority", authority)
+    writer.endObject()
+  }
+}
+
+extension Internal.ShareKeysRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__Internal__V1__ShareKeysRequest
+  public static var typeName: String { "carillon.internal.v1.ShareKeysRequest" }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__internal__v1__share_keys_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.digest.len > 0 { self.digest = unsafe Reading.bytes(c.pointee.digest) }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__internal__v1__share_keys_request__init(c)
+    if !digest.isEmpty {
+      unsafe c.pointee.digest = Writing.bytes(digest)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("digest", digest)
+    writer.endObject()
+  }
+}
+
+extension Internal.ShareKeysResponse: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__Internal__V1__ShareKeysResponse
+  public static var typeName: String { "carillon.internal.v1.ShareKeysResponse" }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__internal__v1__share_keys_response()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.keys != nil {
+      self.keys = try unsafe Reading.message(c.pointee.keys, "keys")
+    }
+    if unsafe c.pointee.own_key.len > 0 { self.ownKey = unsafe Reading.bytes(c.pointee.own_key) }
+    if unsafe c.pointee.authority.len > 0 { self.authority = unsafe Reading.bytes(c.pointee.authority) }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__internal__v1__share_keys_response__init(c)
+    if let keys {
+      unsafe c.pointee.keys = Writing.message(keys)
+    }
+    if !ownKey.isEmpty {
+      unsafe c.pointee.own_key = Writing.bytes(ownKey)
+    }
+    if !authority.isEmpty {
+      unsafe c.pointee.authority = Writing.bytes(authority)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("keys", keys)
+    writer.field("ownKey", ownKey)
+    writer.field("authority", authority)
     writer.endObject()
   }
 }

@@ -123,6 +123,34 @@ public struct SaveSnapshotResponse: WireMessage {
   public init() {}
 }
 
+public struct CreateBackupRequest: WireMessage {
+  /// A destination to use instead of the one in the settings, in order to test it. Its recovery key must be empty.
+  public var settings: BackupSettings?
+
+  public init(settings: BackupSettings? = nil) {
+    self.settings = settings
+  }
+
+  public init() {}
+}
+
+public struct CreateBackupResponse: WireMessage {
+  /// The path or the URL of the backup.
+  public var location: String = ""
+  /// The name of the node that took it.
+  public var node: String = ""
+  /// Its size in bytes.
+  public var size: UInt64 = 0
+
+  public init(location: String = "", node: String = "", size: UInt64 = 0) {
+    self.location = location
+    self.node = node
+    self.size = size
+  }
+
+  public init() {}
+}
+
 public struct DiagnoseRequest: WireMessage {
   /// The name of the node to check. The default is the node that responds.
   public var node: String = ""
@@ -268,7 +296,7 @@ public struct CompactResponse: WireMessage {
 extension SaveSnapshotRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SaveSnapshotRequest
   public static var typeName: String { "carillon.v1.SaveSnapshotRequest" }
-  public static var rules: MessageRules { MessageRules(401) }
+  public static var rules: MessageRules { MessageRules(410) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__save_snapshot_request()
   }
@@ -313,7 +341,7 @@ extension SaveSnapshotRequest: @unsafe ProtobufCBacked {
 extension SaveSnapshotResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SaveSnapshotResponse
   public static var typeName: String { "carillon.v1.SaveSnapshotResponse" }
-  public static var rules: MessageRules { MessageRules(402) }
+  public static var rules: MessageRules { MessageRules(411) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__save_snapshot_response()
   }
@@ -370,7 +398,7 @@ extension SaveSnapshotResponse: @unsafe ProtobufCBacked {
 extension SaveSnapshotResponse.File: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SaveSnapshotResponse__File
   public static var typeName: String { "carillon.v1.SaveSnapshotResponse.File" }
-  public static var rules: MessageRules { MessageRules(403) }
+  public static var rules: MessageRules { MessageRules(412) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__save_snapshot_response__file()
   }
@@ -415,7 +443,7 @@ extension SaveSnapshotResponse.File: @unsafe ProtobufCBacked {
 extension SaveSnapshotResponse.Header: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SaveSnapshotResponse__Header
   public static var typeName: String { "carillon.v1.SaveSnapshotResponse.Header" }
-  public static var rules: MessageRules { MessageRules(404) }
+  public static var rules: MessageRules { MessageRules(413) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__save_snapshot_response__header()
   }
@@ -509,7 +537,7 @@ extension SaveSnapshotResponse.Header: @unsafe ProtobufCBacked {
 extension SaveSnapshotResponse.Chunk: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SaveSnapshotResponse__Chunk
   public static var typeName: String { "carillon.v1.SaveSnapshotResponse.Chunk" }
-  public static var rules: MessageRules { MessageRules(405) }
+  public static var rules: MessageRules { MessageRules(414) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__save_snapshot_response__chunk()
   }
@@ -551,10 +579,98 @@ extension SaveSnapshotResponse.Chunk: @unsafe ProtobufCBacked {
   }
 }
 
+extension CreateBackupRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__CreateBackupRequest
+  public static var typeName: String { "carillon.v1.CreateBackupRequest" }
+  public static var rules: MessageRules { MessageRules(415) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__create_backup_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.settings != nil {
+      self.settings = try unsafe Reading.message(c.pointee.settings, "settings")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__create_backup_request__init(c)
+    if let settings {
+      unsafe c.pointee.settings = Writing.message(settings)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("settings", settings)
+    writer.endObject()
+  }
+}
+
+extension CreateBackupResponse: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__CreateBackupResponse
+  public static var typeName: String { "carillon.v1.CreateBackupResponse" }
+  public static var rules: MessageRules { MessageRules(416) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__create_backup_response()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.location.len > 0 { self.location = try unsafe Reading.text(c.pointee.location, "location") }
+    if unsafe c.pointee.node.len > 0 { self.node = try unsafe Reading.text(c.pointee.node, "node") }
+    self.size = unsafe c.pointee.size
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__create_backup_response__init(c)
+    if !location.isEmpty {
+      unsafe c.pointee.location = Writing.bytes(location)
+    }
+    if !node.isEmpty {
+      unsafe c.pointee.node = Writing.bytes(node)
+    }
+    unsafe c.pointee.size = size
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("location", location)
+    writer.field("node", node)
+    writer.field("size", size)
+    writer.endObject()
+  }
+}
+
 extension DiagnoseRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiagnoseRequest
   public static var typeName: String { "carillon.v1.DiagnoseRequest" }
-  public static var rules: MessageRules { MessageRules(406) }
+  public static var rules: MessageRules { MessageRules(417) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__diagnose_request()
   }
@@ -596,7 +712,7 @@ extension DiagnoseRequest: @unsafe ProtobufCBacked {
 extension DiagnoseResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiagnoseResponse
   public static var typeName: String { "carillon.v1.DiagnoseResponse" }
-  public static var rules: MessageRules { MessageRules(407) }
+  public static var rules: MessageRules { MessageRules(418) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__diagnose_response()
   }
@@ -671,7 +787,7 @@ extension DiagnoseResponse: @unsafe ProtobufCBacked {
 extension SetLogLevelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SetLogLevelRequest
   public static var typeName: String { "carillon.v1.SetLogLevelRequest" }
-  public static var rules: MessageRules { MessageRules(408) }
+  public static var rules: MessageRules { MessageRules(419) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__set_log_level_request()
   }
@@ -720,7 +836,7 @@ extension SetLogLevelRequest: @unsafe ProtobufCBacked {
 extension CompactRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CompactRequest
   public static var typeName: String { "carillon.v1.CompactRequest" }
-  public static var rules: MessageRules { MessageRules(409) }
+  public static var rules: MessageRules { MessageRules(420) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__compact_request()
   }
@@ -759,7 +875,7 @@ extension CompactRequest: @unsafe ProtobufCBacked {
 extension CompactResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CompactResponse
   public static var typeName: String { "carillon.v1.CompactResponse" }
-  public static var rules: MessageRules { MessageRules(410) }
+  public static var rules: MessageRules { MessageRules(421) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__compact_response()
   }

@@ -308,7 +308,8 @@ public struct JobNotice: WireMessage {
   public var attempt: UInt32 = 0
   /// The host on which the attempt ran.
   public var host: String = ""
-  /// A code for the cause. For FAILED, it is FAILED, TIMEOUT, ATTEMPT_LOST, POISONED or CLEANUP_FAILED. For
+  /// A code for the cause. For FAILED, it is FAILED, TIMEOUT, ATTEMPT_LOST, POISONED, MAY_HAVE_RUN or
+  /// CLEANUP_FAILED. For
   /// DID_NOT_START, it is WAITING, EXPIRED, MISSED, QUEUE_FULL, OVERLAP or REPLACED. For OUTPUT, it is
   /// the same as for FAILED if the run failed, and otherwise empty.
   public var reason: String = ""
@@ -848,7 +849,7 @@ public struct DeleteSilenceRequest: WireMessage {
 extension NoticeSettings: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__NoticeSettings
   public static var typeName: String { "carillon.v1.NoticeSettings" }
-  public static var rules: MessageRules { MessageRules(438) }
+  public static var rules: MessageRules { MessageRules(449) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__notice_settings()
   }
@@ -1003,7 +1004,7 @@ extension NoticeSettings: @unsafe ProtobufCBacked {
 extension NoticeChannel: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__NoticeChannel
   public static var typeName: String { "carillon.v1.NoticeChannel" }
-  public static var rules: MessageRules { MessageRules(439) }
+  public static var rules: MessageRules { MessageRules(450) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__notice_channel()
   }
@@ -1163,7 +1164,7 @@ extension NoticeChannel: @unsafe ProtobufCBacked {
 extension JobNotice: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__JobNotice
   public static var typeName: String { "carillon.v1.JobNotice" }
-  public static var rules: MessageRules { MessageRules(440) }
+  public static var rules: MessageRules { MessageRules(451) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_notice()
   }
@@ -1332,7 +1333,7 @@ extension JobNotice: @unsafe ProtobufCBacked {
 extension NoticeIncident: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__NoticeIncident
   public static var typeName: String { "carillon.v1.NoticeIncident" }
-  public static var rules: MessageRules { MessageRules(441) }
+  public static var rules: MessageRules { MessageRules(452) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__notice_incident()
   }
@@ -1424,7 +1425,7 @@ extension NoticeIncident: @unsafe ProtobufCBacked {
 extension GetNoticeSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetNoticeSettingsRequest
   public static var typeName: String { "carillon.v1.GetNoticeSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(442) }
+  public static var rules: MessageRules { MessageRules(453) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_notice_settings_request()
   }
@@ -1458,7 +1459,7 @@ extension GetNoticeSettingsRequest: @unsafe ProtobufCBacked {
 extension UpdateNoticeSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateNoticeSettingsRequest
   public static var typeName: String { "carillon.v1.UpdateNoticeSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(443) }
+  public static var rules: MessageRules { MessageRules(454) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_notice_settings_request()
   }
@@ -1510,7 +1511,7 @@ extension UpdateNoticeSettingsRequest: @unsafe ProtobufCBacked {
 extension CreateNoticeChannelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateNoticeChannelRequest
   public static var typeName: String { "carillon.v1.CreateNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(444) }
+  public static var rules: MessageRules { MessageRules(455) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_notice_channel_request()
   }
@@ -1554,7 +1555,7 @@ extension CreateNoticeChannelRequest: @unsafe ProtobufCBacked {
 extension GetNoticeChannelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetNoticeChannelRequest
   public static var typeName: String { "carillon.v1.GetNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(445) }
+  public static var rules: MessageRules { MessageRules(456) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_notice_channel_request()
   }
@@ -1593,7 +1594,7 @@ extension GetNoticeChannelRequest: @unsafe ProtobufCBacked {
 extension ListNoticeChannelsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNoticeChannelsRequest
   public static var typeName: String { "carillon.v1.ListNoticeChannelsRequest" }
-  public static var rules: MessageRules { MessageRules(446) }
+  public static var rules: MessageRules { MessageRules(457) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notice_channels_request()
   }
@@ -1635,7 +1636,7 @@ extension ListNoticeChannelsRequest: @unsafe ProtobufCBacked {
 extension ListNoticeChannelsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNoticeChannelsResponse
   public static var typeName: String { "carillon.v1.ListNoticeChannelsResponse" }
-  public static var rules: MessageRules { MessageRules(447) }
+  public static var rules: MessageRules { MessageRules(458) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notice_channels_response()
   }
@@ -1682,7 +1683,7 @@ extension ListNoticeChannelsResponse: @unsafe ProtobufCBacked {
 extension UpdateNoticeChannelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateNoticeChannelRequest
   public static var typeName: String { "carillon.v1.UpdateNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(448) }
+  public static var rules: MessageRules { MessageRules(459) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_notice_channel_request()
   }
@@ -1734,7 +1735,7 @@ extension UpdateNoticeChannelRequest: @unsafe ProtobufCBacked {
 extension DeleteNoticeChannelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteNoticeChannelRequest
   public static var typeName: String { "carillon.v1.DeleteNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(449) }
+  public static var rules: MessageRules { MessageRules(460) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_notice_channel_request()
   }
@@ -1779,7 +1780,7 @@ extension DeleteNoticeChannelRequest: @unsafe ProtobufCBacked {
 extension ListNoticesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNoticesRequest
   public static var typeName: String { "carillon.v1.ListNoticesRequest" }
-  public static var rules: MessageRules { MessageRules(450) }
+  public static var rules: MessageRules { MessageRules(461) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notices_request()
   }
@@ -1834,7 +1835,7 @@ extension ListNoticesRequest: @unsafe ProtobufCBacked {
 extension ListNoticesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNoticesResponse
   public static var typeName: String { "carillon.v1.ListNoticesResponse" }
-  public static var rules: MessageRules { MessageRules(451) }
+  public static var rules: MessageRules { MessageRules(462) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notices_response()
   }
@@ -1881,7 +1882,7 @@ extension ListNoticesResponse: @unsafe ProtobufCBacked {
 extension DiscardNoticesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiscardNoticesRequest
   public static var typeName: String { "carillon.v1.DiscardNoticesRequest" }
-  public static var rules: MessageRules { MessageRules(452) }
+  public static var rules: MessageRules { MessageRules(463) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_notices_request()
   }
@@ -1923,7 +1924,7 @@ extension DiscardNoticesRequest: @unsafe ProtobufCBacked {
 extension DiscardNoticesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiscardNoticesResponse
   public static var typeName: String { "carillon.v1.DiscardNoticesResponse" }
-  public static var rules: MessageRules { MessageRules(453) }
+  public static var rules: MessageRules { MessageRules(464) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_notices_response()
   }
@@ -1960,7 +1961,7 @@ extension DiscardNoticesResponse: @unsafe ProtobufCBacked {
 extension TestNoticeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TestNoticeRequest
   public static var typeName: String { "carillon.v1.TestNoticeRequest" }
-  public static var rules: MessageRules { MessageRules(454) }
+  public static var rules: MessageRules { MessageRules(465) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__test_notice_request()
   }
@@ -1999,7 +2000,7 @@ extension TestNoticeRequest: @unsafe ProtobufCBacked {
 extension TestNoticeResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TestNoticeResponse
   public static var typeName: String { "carillon.v1.TestNoticeResponse" }
-  public static var rules: MessageRules { MessageRules(455) }
+  public static var rules: MessageRules { MessageRules(466) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__test_notice_response()
   }
@@ -2038,7 +2039,7 @@ extension TestNoticeResponse: @unsafe ProtobufCBacked {
 extension Incident: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Incident
   public static var typeName: String { "carillon.v1.Incident" }
-  public static var rules: MessageRules { MessageRules(456) }
+  public static var rules: MessageRules { MessageRules(467) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__incident()
   }
@@ -2138,7 +2139,7 @@ extension Incident: @unsafe ProtobufCBacked {
 extension Silence: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Silence
   public static var typeName: String { "carillon.v1.Silence" }
-  public static var rules: MessageRules { MessageRules(457) }
+  public static var rules: MessageRules { MessageRules(468) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__silence()
   }
@@ -2207,7 +2208,7 @@ extension Silence: @unsafe ProtobufCBacked {
 extension ListIncidentsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListIncidentsRequest
   public static var typeName: String { "carillon.v1.ListIncidentsRequest" }
-  public static var rules: MessageRules { MessageRules(458) }
+  public static var rules: MessageRules { MessageRules(469) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_incidents_request()
   }
@@ -2259,7 +2260,7 @@ extension ListIncidentsRequest: @unsafe ProtobufCBacked {
 extension ListIncidentsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListIncidentsResponse
   public static var typeName: String { "carillon.v1.ListIncidentsResponse" }
-  public static var rules: MessageRules { MessageRules(459) }
+  public static var rules: MessageRules { MessageRules(470) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_incidents_response()
   }
@@ -2306,7 +2307,7 @@ extension ListIncidentsResponse: @unsafe ProtobufCBacked {
 extension AcknowledgeIncidentRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AcknowledgeIncidentRequest
   public static var typeName: String { "carillon.v1.AcknowledgeIncidentRequest" }
-  public static var rules: MessageRules { MessageRules(460) }
+  public static var rules: MessageRules { MessageRules(471) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__acknowledge_incident_request()
   }
@@ -2353,7 +2354,7 @@ extension AcknowledgeIncidentRequest: @unsafe ProtobufCBacked {
 extension CreateSilenceRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateSilenceRequest
   public static var typeName: String { "carillon.v1.CreateSilenceRequest" }
-  public static var rules: MessageRules { MessageRules(461) }
+  public static var rules: MessageRules { MessageRules(472) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_silence_request()
   }
@@ -2397,7 +2398,7 @@ extension CreateSilenceRequest: @unsafe ProtobufCBacked {
 extension ListSilencesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSilencesRequest
   public static var typeName: String { "carillon.v1.ListSilencesRequest" }
-  public static var rules: MessageRules { MessageRules(462) }
+  public static var rules: MessageRules { MessageRules(473) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_silences_request()
   }
@@ -2449,7 +2450,7 @@ extension ListSilencesRequest: @unsafe ProtobufCBacked {
 extension ListSilencesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSilencesResponse
   public static var typeName: String { "carillon.v1.ListSilencesResponse" }
-  public static var rules: MessageRules { MessageRules(463) }
+  public static var rules: MessageRules { MessageRules(474) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_silences_response()
   }
@@ -2496,7 +2497,7 @@ extension ListSilencesResponse: @unsafe ProtobufCBacked {
 extension DeleteSilenceRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteSilenceRequest
   public static var typeName: String { "carillon.v1.DeleteSilenceRequest" }
-  public static var rules: MessageRules { MessageRules(464) }
+  public static var rules: MessageRules { MessageRules(475) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_silence_request()
   }

@@ -314,7 +314,7 @@ public struct WaitOperationRequest: WireMessage {
 extension Operation: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Operation
   public static var typeName: String { "carillon.v1.Operation" }
-  public static var rules: MessageRules { MessageRules(89) }
+  public static var rules: MessageRules { MessageRules(91) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__operation()
   }
@@ -475,7 +475,7 @@ extension Operation: @unsafe ProtobufCBacked {
 extension Operation.FailedRun: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Operation__FailedRun
   public static var typeName: String { "carillon.v1.Operation.FailedRun" }
-  public static var rules: MessageRules { MessageRules(90) }
+  public static var rules: MessageRules { MessageRules(92) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__operation__failed_run()
   }
@@ -529,7 +529,7 @@ extension Operation.FailedRun: @unsafe ProtobufCBacked {
 extension GetOperationRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetOperationRequest
   public static var typeName: String { "carillon.v1.GetOperationRequest" }
-  public static var rules: MessageRules { MessageRules(91) }
+  public static var rules: MessageRules { MessageRules(93) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_operation_request()
   }
@@ -568,7 +568,7 @@ extension GetOperationRequest: @unsafe ProtobufCBacked {
 extension ListOperationsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOperationsRequest
   public static var typeName: String { "carillon.v1.ListOperationsRequest" }
-  public static var rules: MessageRules { MessageRules(92) }
+  public static var rules: MessageRules { MessageRules(94) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_operations_request()
   }
@@ -620,7 +620,7 @@ extension ListOperationsRequest: @unsafe ProtobufCBacked {
 extension ListOperationsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOperationsResponse
   public static var typeName: String { "carillon.v1.ListOperationsResponse" }
-  public static var rules: MessageRules { MessageRules(93) }
+  public static var rules: MessageRules { MessageRules(95) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_operations_response()
   }
@@ -682,7 +682,7 @@ extension ListOperationsResponse: @unsafe ProtobufCBacked {
 extension CancelOperationRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CancelOperationRequest
   public static var typeName: String { "carillon.v1.CancelOperationRequest" }
-  public static var rules: MessageRules { MessageRules(94) }
+  public static var rules: MessageRules { MessageRules(96) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cancel_operation_request()
   }
@@ -721,7 +721,7 @@ extension CancelOperationRequest: @unsafe ProtobufCBacked {
 extension WaitOperationRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WaitOperationRequest
   public static var typeName: String { "carillon.v1.WaitOperationRequest" }
-  public static var rules: MessageRules { MessageRules(95) }
+  public static var rules: MessageRules { MessageRules(97) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__wait_operation_request()
   }

@@ -90,8 +90,15 @@ public struct Settings: WireMessage {
     set { logBucketBox = newValue.map { Box($0) } }
   }
   private var logBucketBox: Box<LogBucket>?
+  /// Where the cluster sends its daily backups, and who can open the keys in them. An update without a mask
+  /// keeps these settings if it omits them.
+  public var backups: BackupSettings? {
+    get { backupsBox?.value }
+    set { backupsBox = newValue.map { Box($0) } }
+  }
+  private var backupsBox: Box<BackupSettings>?
 
-  public init(version: UInt64 = 0, updateTime: Instant? = nil, author: String = "", payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, eventBytes: UInt64 = 0, idempotencyKeys: UInt64 = 0, idempotencyAge: TimeSpan? = nil, queueDepth: UInt64 = 0, logBytesPerAttempt: UInt64 = 0, flowDepth: UInt32 = 0, flowWidth: UInt32 = 0, chainDepth: UInt32 = 0, chainBudget: UInt32 = 0, sessions: UInt32 = 0, schedules: UInt32 = 0, consumers: UInt32 = 0, sessionTtl: TimeSpan? = nil, killGrace: TimeSpan? = nil, lateness: TimeSpan? = nil, catchUpWindow: TimeSpan? = nil, retention: Retention? = nil, eventRetention: Retention.Rule? = nil, jobs: UInt32 = 0, auditAge: TimeSpan? = nil, redactionRules: [String] = [], eventsMustBeDeclared: Bool = false, warnings: [String] = [], noDefaultMasking: Bool = false, confineRoles: Bool = false, scheduledDeadLetters: UInt32 = 0, logBucket: LogBucket? = nil) {
+  public init(version: UInt64 = 0, updateTime: Instant? = nil, author: String = "", payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, eventBytes: UInt64 = 0, idempotencyKeys: UInt64 = 0, idempotencyAge: TimeSpan? = nil, queueDepth: UInt64 = 0, logBytesPerAttempt: UInt64 = 0, flowDepth: UInt32 = 0, flowWidth: UInt32 = 0, chainDepth: UInt32 = 0, chainBudget: UInt32 = 0, sessions: UInt32 = 0, schedules: UInt32 = 0, consumers: UInt32 = 0, sessionTtl: TimeSpan? = nil, killGrace: TimeSpan? = nil, lateness: TimeSpan? = nil, catchUpWindow: TimeSpan? = nil, retention: Retention? = nil, eventRetention: Retention.Rule? = nil, jobs: UInt32 = 0, auditAge: TimeSpan? = nil, redactionRules: [String] = [], eventsMustBeDeclared: Bool = false, warnings: [String] = [], noDefaultMasking: Bool = false, confineRoles: Bool = false, scheduledDeadLetters: UInt32 = 0, logBucket: LogBucket? = nil, backups: BackupSettings? = nil) {
     self.version = version
     self.updateTime = updateTime
     self.author = author
@@ -124,6 +131,33 @@ public struct Settings: WireMessage {
     self.scheduledDeadLetters = scheduledDeadLetters
     self.retentionBox = retention.map { Box($0) }
     self.logBucketBox = logBucket.map { Box($0) }
+    self.backupsBox = backups.map { Box($0) }
+  }
+
+  public init() {}
+}
+
+/// The settings of the cluster's backups. Each node also keeps daily backups on its own disk.
+public struct BackupSettings: WireMessage {
+  /// A directory that every node has mounted, such as `/mnt/backups`, or the URL of an S3-compatible bucket, such
+  /// as `https://HOST/BUCKET/PREFIX`. If it is empty, backups stay on the nodes.
+  public var destination: String = ""
+  /// The bucket's region. The default is `us-east-1`.
+  public var region: String = ""
+  /// The name of the secret with the bucket's `ACCESS_KEY_ID:SECRET_ACCESS_KEY`.
+  public var secret: String = ""
+  /// The number of backups to keep at the destination, at most 1,000. The default is 14.
+  public var keep: UInt32 = 0
+  /// The public half of the recovery key: an X25519 key as 64 hexadecimal digits. Backups contain the cluster's
+  /// private keys, encrypted for this key. If it is empty, they contain none.
+  public var recoveryPublicKey: String = ""
+
+  public init(destination: String = "", region: String = "", secret: String = "", keep: UInt32 = 0, recoveryPublicKey: String = "") {
+    self.destination = destination
+    self.region = region
+    self.secret = secret
+    self.keep = keep
+    self.recoveryPublicKey = recoveryPublicKey
   }
 
   public init() {}
@@ -212,7 +246,7 @@ public struct ListSettingsHistoryResponse: WireMessage {
 extension Settings: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Settings
   public static var typeName: String { "carillon.v1.Settings" }
-  public static var rules: MessageRules { MessageRules(482) }
+  public static var rules: MessageRules { MessageRules(403) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__settings()
   }
@@ -271,6 +305,9 @@ extension Settings: @unsafe ProtobufCBacked {
     self.scheduledDeadLetters = unsafe c.pointee.scheduled_dead_letters
     if unsafe c.pointee.log_bucket != nil {
       self.logBucket = try unsafe Reading.message(c.pointee.log_bucket, "log_bucket")
+    }
+    if unsafe c.pointee.backups != nil {
+      self.backups = try unsafe Reading.message(c.pointee.backups, "backups")
     }
   }
 
@@ -337,6 +374,9 @@ extension Settings: @unsafe ProtobufCBacked {
     if let logBucket {
       unsafe c.pointee.log_bucket = Writing.message(logBucket)
     }
+    if let backups {
+      unsafe c.pointee.backups = Writing.message(backups)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -373,6 +413,64 @@ extension Settings: @unsafe ProtobufCBacked {
     writer.field("confineRoles", confineRoles)
     writer.field("scheduledDeadLetters", scheduledDeadLetters)
     writer.field("logBucket", logBucket)
+    writer.field("backups", backups)
+    writer.endObject()
+  }
+}
+
+extension BackupSettings: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__BackupSettings
+  public static var typeName: String { "carillon.v1.BackupSettings" }
+  public static var rules: MessageRules { MessageRules(404) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__backup_settings()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.destination.len > 0 { self.destination = try unsafe Reading.text(c.pointee.destination, "destination") }
+    if unsafe c.pointee.region.len > 0 { self.region = try unsafe Reading.text(c.pointee.region, "region") }
+    if unsafe c.pointee.secret.len > 0 { self.secret = try unsafe Reading.text(c.pointee.secret, "secret") }
+    self.keep = unsafe c.pointee.keep
+    if unsafe c.pointee.recovery_public_key.len > 0 { self.recoveryPublicKey = try unsafe Reading.text(c.pointee.recovery_public_key, "recovery_public_key") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__backup_settings__init(c)
+    if !destination.isEmpty {
+      unsafe c.pointee.destination = Writing.bytes(destination)
+    }
+    if !region.isEmpty {
+      unsafe c.pointee.region = Writing.bytes(region)
+    }
+    if !secret.isEmpty {
+      unsafe c.pointee.secret = Writing.bytes(secret)
+    }
+    unsafe c.pointee.keep = keep
+    if !recoveryPublicKey.isEmpty {
+      unsafe c.pointee.recovery_public_key = Writing.bytes(recoveryPublicKey)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("destination", destination)
+    writer.field("region", region)
+    writer.field("secret", secret)
+    writer.field("keep", keep)
+    writer.field("recoveryPublicKey", recoveryPublicKey)
     writer.endObject()
   }
 }
@@ -380,7 +478,7 @@ extension Settings: @unsafe ProtobufCBacked {
 extension LogBucket: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LogBucket
   public static var typeName: String { "carillon.v1.LogBucket" }
-  public static var rules: MessageRules { MessageRules(483) }
+  public static var rules: MessageRules { MessageRules(405) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_bucket()
   }
@@ -437,7 +535,7 @@ extension LogBucket: @unsafe ProtobufCBacked {
 extension GetSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetSettingsRequest
   public static var typeName: String { "carillon.v1.GetSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(484) }
+  public static var rules: MessageRules { MessageRules(406) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_settings_request()
   }
@@ -471,7 +569,7 @@ extension GetSettingsRequest: @unsafe ProtobufCBacked {
 extension UpdateSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateSettingsRequest
   public static var typeName: String { "carillon.v1.UpdateSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(485) }
+  public static var rules: MessageRules { MessageRules(407) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_settings_request()
   }
@@ -523,7 +621,7 @@ extension UpdateSettingsRequest: @unsafe ProtobufCBacked {
 extension ListSettingsHistoryRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSettingsHistoryRequest
   public static var typeName: String { "carillon.v1.ListSettingsHistoryRequest" }
-  public static var rules: MessageRules { MessageRules(486) }
+  public static var rules: MessageRules { MessageRules(408) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_settings_history_request()
   }
@@ -565,7 +663,7 @@ extension ListSettingsHistoryRequest: @unsafe ProtobufCBacked {
 extension ListSettingsHistoryResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSettingsHistoryResponse
   public static var typeName: String { "carillon.v1.ListSettingsHistoryResponse" }
-  public static var rules: MessageRules { MessageRules(487) }
+  public static var rules: MessageRules { MessageRules(409) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_settings_history_response()
   }

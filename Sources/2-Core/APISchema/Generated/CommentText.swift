@@ -51,6 +51,7 @@ extension Comments {
     carillon.v1.AccessService.ListTeams Lists the teams that the caller may see.
     carillon.v1.AccessService.ListTokens Lists tokens. Their secrets are never returned.
     carillon.v1.AccessService.RecordSync Records how the sync of a team's job files ended, so that the team can read its errors. The team's syncers may call it too.
+    carillon.v1.AccessService.ReplaceAuthority Replaces the cluster's own certificate authority (CA) with a new one, or imports the key of the outside CA that it uses. The nodes then sign all certificates themselves.
     carillon.v1.AccessService.RevokeToken Revokes one token, or all credentials and bindings of a principal.
     carillon.v1.AccessService.RotateToken Replaces a token's secret. The old secret remains valid during an overlap.
     carillon.v1.AccessService.SetLockOut Locks a principal out, or lets it in again. A lock-out revokes the principal's tokens and sign-ins, and suspends its roles.
@@ -216,6 +217,12 @@ extension Comments {
     carillon.v1.BackfillScheduleRequest.skip The ID of a `Skip` whose runs are started. Use this field instead of `range`.
     carillon.v1.BackfillScheduleRequest.stop_on_failure If true, the backfill starts no more runs after one has ended without completing. A schedule's `pause_on_failure` has the same effect.
     carillon.v1.BackfillScheduleRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.BackupSettings The settings of the cluster's backups. Each node also keeps daily backups on its own disk.
+    carillon.v1.BackupSettings.destination A directory that every node has mounted, such as `/mnt/backups`, or the URL of an S3-compatible bucket, such as `https://HOST/BUCKET/PREFIX`. If it is empty, backups stay on the nodes.
+    carillon.v1.BackupSettings.keep The number of backups to keep at the destination, at most 1,000. The default is 14.
+    carillon.v1.BackupSettings.recovery_public_key The public half of the recovery key: an X25519 key as 64 hexadecimal digits. Backups contain the cluster's private keys, encrypted for this key. If it is empty, they contain none.
+    carillon.v1.BackupSettings.region The bucket's region. The default is `us-east-1`.
+    carillon.v1.BackupSettings.secret The name of the secret with the bucket's `ACCESS_KEY_ID:SECRET_ACCESS_KEY`.
     carillon.v1.Binding Grants a role to a principal. The role applies to a record only if the record matches each of `team`, `modules`, `names` and `queues` that is not empty.
     carillon.v1.Binding.Quota Limits that each node enforces separately. 0 means no limit. If a principal has several bindings, the lowest limit applies.
     carillon.v1.Binding.Quota.bytes_per_second The maximum number of bytes per second that the principal may send.
@@ -339,6 +346,7 @@ extension Comments {
     carillon.v1.ClusterMember.id The node's number within the cluster, which is never reused.
     carillon.v1.ClusterMember.impairment What prevents the node from making progress, according to the node itself or the leader.
     carillon.v1.ClusterMember.incarnation A random number that is chosen when the node's data directory is created.
+    carillon.v1.ClusterMember.insecure Whether the node was started with `--insecure`, which allows the cluster to stay open.
     carillon.v1.ClusterMember.lag The number of entries by which the node is behind the leader's log.
     carillon.v1.ClusterMember.log_bytes The size of the node's log, in bytes.
     carillon.v1.ClusterMember.match The highest log index that the leader knows to be on the node's disk.
@@ -533,6 +541,10 @@ extension Comments {
     carillon.v1.CrashReport.name The worker's name. This field, `host` and `process` must equal those in the `Hello` that opened the session. Otherwise the call succeeds and changes nothing, because the session ID belongs to another worker, which can happen after a restore.
     carillon.v1.CrashReport.process The process ID of the crashed worker.
     carillon.v1.CrashReport.unstopped_tokens The fencing tokens of the attempts that a launcher has yet to stop. These attempts keep their leases until the caller ends them with FailExecution.
+    carillon.v1.CreateBackupRequest.settings A destination to use instead of the one in the settings, in order to test it. Its recovery key must be empty.
+    carillon.v1.CreateBackupResponse.location The path or the URL of the backup.
+    carillon.v1.CreateBackupResponse.node The name of the node that took it.
+    carillon.v1.CreateBackupResponse.size Its size in bytes.
     carillon.v1.CreateBindingRequest.binding The binding to create. It replaces the principal's binding of the same name, if there is one.
     carillon.v1.CreateCalendarRequest.calendar The calendar to create.
     carillon.v1.CreateCalendarRequest.validate_only If true, the request is checked but nothing is changed.
@@ -731,6 +743,7 @@ extension Comments {
     carillon.v1.EnrolRequest.hosts The host names and IP addresses at which a node serves.
     carillon.v1.EnrolRequest.public_key The machine's P-256 public key, as a DER-encoded SubjectPublicKeyInfo. Required.
     carillon.v1.EnrolRequest.ticket The secret of the ticket. Leave it empty to renew the certificate of `public_key`.
+    carillon.v1.EnrolResponse.authority The certificate of the cluster's present CA in PEM format.
     carillon.v1.EnrolResponse.certificate The machine's certificate in PEM format.
     carillon.v1.EnrolResponse.machine The machine that the key now belongs to.
     carillon.v1.Event A named record that a client, a handler or Carillon itself has published.
@@ -1401,7 +1414,7 @@ extension Comments {
     carillon.v1.JobNotice.message_id The ID of the message that contains the notification.
     carillon.v1.JobNotice.module The name of the job's module, if it has one.
     carillon.v1.JobNotice.next_try_time When the next delivery attempt is made.
-    carillon.v1.JobNotice.reason A code for the cause. For FAILED, it is FAILED, TIMEOUT, ATTEMPT_LOST, POISONED or CLEANUP_FAILED. For DID_NOT_START, it is WAITING, EXPIRED, MISSED, QUEUE_FULL, OVERLAP or REPLACED. For OUTPUT, it is the same as for FAILED if the run failed, and otherwise empty.
+    carillon.v1.JobNotice.reason A code for the cause. For FAILED, it is FAILED, TIMEOUT, ATTEMPT_LOST, POISONED, MAY_HAVE_RUN or CLEANUP_FAILED. For DID_NOT_START, it is WAITING, EXPIRED, MISSED, QUEUE_FULL, OVERLAP or REPLACED. For OUTPUT, it is the same as for FAILED if the run failed, and otherwise empty.
     carillon.v1.JobNotice.recipient An email address, or the name of a channel.
     carillon.v1.JobNotice.reminder Whether the recipient has been notified of this problem before. See `NotifyPolicy.remind_every`.
     carillon.v1.JobNotice.shortened Whether the log, the error and the command were omitted because the receiver rejected the full message.
@@ -1834,6 +1847,7 @@ extension Comments {
     carillon.v1.Machine.ticket If true, the secret is a ticket, which only Enrol accepts, and only for one key. It is valid for an hour by default, and for at most a day. Redeeming it revokes the principal's other credentials.
     carillon.v1.MaintenanceService Backs up, diagnoses and maintains individual nodes.
     carillon.v1.MaintenanceService.Compact Rewrites a node's stored state to free the space of deleted records. The compaction continues even if the call ends first.
+    carillon.v1.MaintenanceService.CreateBackup Makes the leader take a backup now, read it back, and store it at the cluster's destination. Without a destination, the leader stores it on its own disk.
     carillon.v1.MaintenanceService.Diagnose Runs health checks on a node, and streams the findings.
     carillon.v1.MaintenanceService.SaveSnapshot Streams a backup of the node's state, which includes every change that was acknowledged before the call. The backup file consists of the header's `archive`, the data of the chunks in order, and a trailer that docs/operate/backup-and-recovery.md describes.
     carillon.v1.MaintenanceService.SetLogLevel Temporarily changes the log level of the node that responds.
@@ -2201,6 +2215,7 @@ extension Comments {
     carillon.v1.ReleaseHoldRequest.hold The ID of the hold.
     carillon.v1.ReleaseRequest.loss_time When the old cluster stopped. The runs that were scheduled up to this time are skipped as ALREADY_RAN, and `make_up` applies only to later ones. It must be between the backup and now.
     carillon.v1.ReleaseRequest.make_up Which of the scheduled runs since the backup are started. By default, each schedule's `catch_up` policy decides.
+    carillon.v1.ReleaseRequest.repeat_runs If true, the runs that the old cluster may have started run again. By default, they become dead letters with the reason MAY_HAVE_RUN, unless their job repeats lost attempts.
     carillon.v1.ReleaseRequest.rerun_running Must be true, except in a dry run. It confirms that the attempts that were running at the time of the backup end as LOST, and are retried according to their jobs' policies.
     carillon.v1.ReleaseRequest.validate_only If true, the response describes what would happen, but the cluster stays held.
     carillon.v1.ReleaseResponse.PossibleRuns The runs of one schedule that the old cluster may have started after the backup.
@@ -2223,6 +2238,9 @@ extension Comments {
     carillon.v1.RenameJobRequest.job The name or ID of the job.
     carillon.v1.RenameJobRequest.new_name The new name, which no other job may have.
     carillon.v1.RenameJobRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.ReplaceAuthorityRequest.private_key The private key of the CA that the nodes trust, in PEM format. Leave it empty to create a new CA.
+    carillon.v1.ReplaceAuthorityResponse.authority The certificate of the cluster's CA in PEM format.
+    carillon.v1.ReplaceAuthorityResponse.pending_nodes The members that do not use it yet. They receive it as soon as they reach the leader.
     carillon.v1.ReplaceMemberRequest.address The address of the new node, if it has not joined yet.
     carillon.v1.ReplaceMemberRequest.expected_configuration_index If set, the call fails unless the current membership configuration has this log index.
     carillon.v1.ReplaceMemberRequest.member The voter to replace, given by name or by number, such as `#4`.
@@ -2586,6 +2604,7 @@ extension Comments {
     carillon.v1.Settings The cluster-wide limits and defaults. In a request, a field that is 0 or absent takes its default. GetSettings returns the effective values.
     carillon.v1.Settings.audit_age How long audit events are kept, at least one hour. The default is 90 days.
     carillon.v1.Settings.author Output only. The principal that last changed the settings.
+    carillon.v1.Settings.backups Where the cluster sends its daily backups, and who can open the keys in them. An update without a mask keeps these settings if it omits them.
     carillon.v1.Settings.catch_up_window The `catch_up_window` of new schedules that do not set their own. The default is 24 hours.
     carillon.v1.Settings.chain_budget The maximum number of executions in one chain of causes. The default is 10,000.
     carillon.v1.Settings.chain_depth The maximum depth of a chain of causes through listeners and follow-up executions. The default is 32.

@@ -111,6 +111,8 @@ public enum ReplicaInput: Sendable {
   /// Transfers leadership to the node or, if it is nil, to the most up-to-date voter. There is no
   /// response, so watch `role`.
   case transferLeadership(to: NodeID?)
+  /// Lets this leader raise the machine version, if `ReplicaLimits.awaitsConsentToRaise` is set.
+  case consentToRaise
 
   // MARK: Snapshots
 

@@ -92,6 +92,9 @@ public struct ReplicaLimits: Hashable, Sendable {
   /// The number of entries between two digests that voters compare.
   public var digestInterval: UInt64 = 1_024
 
+  /// Whether the machine version of an existing cluster rises only just after `ReplicaInput.consentToRaise`.
+  public var awaitsConsentToRaise = false
+
   public init() {}
 
   /// How long an operation may wait before its node counts as impaired. Together with an election, this

@@ -155,8 +155,8 @@ extension Replica {
         .permissionDenied, .permissionDenied,
         """
         \(label(old.id)) is already a member with a different data directory: to replace it, \
-        this node needs a certificate with that name, or an operator must run 'clusterctl \
-        member replace \(request.name) \(request.name) --address \(request.address)'
+        this node needs a certificate with that name, or an operator must first run 'clusterctl \
+        member remove \(request.name)'
         """)
     }
     guard old.id != identity.node else {

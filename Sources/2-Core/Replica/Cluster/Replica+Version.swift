@@ -51,6 +51,9 @@ extension Replica {
       !digests.isDisputed, leadership.membership == nil, !members.isJoint,
       raft.configuration.index <= raft.commitIndex
     else { return }
+    if limits.awaitsConsentToRaise, machine.version > StateMachine.firstVersion {
+      guard let consent = leadership.consent, now - consent < .seconds(5) else { return }
+    }
     var common = machine.knownVersion
     for member in members.members where member.id != identity.node {
       if mutations.contains(.raisesEarly) { continue }

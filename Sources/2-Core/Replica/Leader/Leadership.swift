@@ -27,6 +27,8 @@ struct Leadership: Sendable {
   var spaceHandoverAt = Monotonic.zero
 
   // The leader's own work.
+  /// When the node last agreed to a raise of the machine version.
+  var consent: Monotonic?
   var tasksInProgress: LeaderTasks = []
   var leases = LeaseEncoder()
   /// The pairs of the grant entry in flight.

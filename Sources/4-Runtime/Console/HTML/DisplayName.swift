@@ -17,6 +17,7 @@ enum DisplayName {
     "RATE": "Rate limit", "WINDOW": "Blackout window", "DEAD_LETTERS_FULL": "Too many dead letters",
     "IN_FLIGHT_LIMIT": "In-flight limit", "WINDOW_FULL": "Too many unacknowledged events",
     // Why an execution ended
+    "MAY_HAVE_RUN": "May have run before the restore",
     "ATTEMPT_LOST": "Attempt lost and not retried", "CHILD_FAILED": "A step, host or child failed",
     "CLEANUP_FAILED": "A cleanup step failed",
     "FINAL_EXIT_CODE": "Non-retryable exit code", "FLOW_ENDED": "Parent ended",

@@ -48,12 +48,11 @@ enum SetupChecklist {
     add(
       "Run three nodes", status.voters >= 3, "Three nodes keep running if one of them fails.",
       context.button("Add member…", ClusterPage.members / "-" / "add"))
-    let save = CLICommand("snapshot save", "backup.carillon")
+    let setup = CLICommand("backup setup").option("to", "/mnt/backups")
       .option("endpoint", status.addresses.joined(separator: ","))
     add(
-      "Take a backup", status.lastBackupTime != nil,
-      #"Run this command, and keep the file on another machine.<pre class="command">\#(save.text)</pre>"#
-    )
+      "Send backups elsewhere", status.lastBackupTime != nil,
+      #"Name a mounted directory or a bucket.<pre class="command">\#(setup.text)</pre>"#)
     return .section(
       "Set up this cluster",
       aside: #"<button class="scripted" popovertarget="keys">Hide…</button>"#,

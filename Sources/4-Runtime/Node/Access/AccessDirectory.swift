@@ -20,6 +20,11 @@ final class AccessDirectory {
 
   private static let maxProofs = 20_000
 
+  static let ownerLogin = """
+    on a node, run 'sudo clusterd access-reset --data /var/lib/carillon', and enter its token after \
+    'clusterctl login'
+    """
+
   var isOn: Bool { table.isOn }
   var principals: [Principal] { [anonymous] + named.values }
 
@@ -101,6 +106,9 @@ final class AccessDirectory {
   ) throws(Failure) -> AccessTable.Holder {
     let holder: AccessTable.Holder?
     switch proof {
+    case .nothing where table.closed != .epoch && table.adminsEnd == .epoch:
+      throw .unauthenticated(
+        "the upgrade has enabled access control: \(AccessDirectory.ownerLogin)")
     case .nothing:
       throw .unauthenticated(
         """

@@ -19,9 +19,13 @@ struct AccessWork {
   var renewingTokens: Set<ContentHash> = []
   /// The hash of the founder's token, until this node has enabled access control with it.
   var founderToken: ContentHash?
+  /// The public half of a new cluster's recovery key, which the founder then records too.
+  var recoveryKey: String?
   var isClosing = false
+  var lockedOut = LockedOutCallers()
   /// The keys that this node accepts from its peers. `TLSCredentials` has a copy.
   var nodeKeys = NodeKeys()
+  var sharing = KeySharing()
 }
 
 /// Keeps this node's view of access control up to date, and exposes it to the services.
@@ -55,6 +59,7 @@ extension Node {
     if pipeline.directory.advance(to: wallClock) { pipeline.endRefusedCalls() }
     writePendingAudit()
     closeNewCluster()
+    shareKeysIfDue()
     accessWork.ticks += 1
     if accessWork.ticks % 4 == 0 { checkForReset() }
     if turn.now >= accessWork.nextWarning, let warning = adminWarning {
@@ -70,6 +75,9 @@ extension Node {
   public var adminWarning: String? {
     let (end, now) = (accessWork.adminsEnd, wallClock)
     guard pipeline.directory.isOn, end < now + Node.adminNotice else { return nil }
+    guard end > .epoch else {
+      return "access control is on, and there is no admin yet: \(AccessDirectory.ownerLogin)"
+    }
     let date = end.description.prefix(10)
     return end > now
       ? """
@@ -118,7 +126,7 @@ extension Node {
   /// Returns the caller's principal, how it authenticated, and when its credential expires.
   public func identity(of call: NodeCall) -> WhoAmIResponse {
     var identity = WhoAmIResponse(principal: BuiltInPrincipal.anonymous, accessEnabled: access.isOn)
-    identity.enrolsMachines = access.isOn && options.tls?.ownHosts != nil
+    identity.enrolsMachines = access.isOn && hasOwnAuthority && machineVersion.follows(.enrolment)
     let proof = call.requester.proof
     guard let holder = try? pipeline.directory.holder(of: proof, at: wallClock) else {
       return identity

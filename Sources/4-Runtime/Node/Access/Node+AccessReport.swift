@@ -38,6 +38,8 @@ extension Node {
     return rows
   }
 
+  public var lockedOutCallers: LockedOutCallers { accessWork.lockedOut }
+
   /// The workers in the whole cluster that would receive no work.
   public var refusedWorkers: [AccessReport.Session] {
     (replicaBox?.read { $0.machine.allSessions } ?? [])

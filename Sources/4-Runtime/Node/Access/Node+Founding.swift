@@ -4,6 +4,8 @@ import Logging
 import Messages
 import NIOCore
 import NIOPosix
+import Replica
+import Sealing
 import StateMachine
 import Units
 
@@ -19,6 +21,12 @@ extension NodeOptions {
     }
     return hash
   }
+
+  /// Returns the public half of the recovery key that the founder has made. Blocks.
+  func founderRecoveryKey() -> String? {
+    guard let text = try? machineDirectory?.read(.recoveryKey) else { return nil }
+    return try? RecoveryKey(saved: String(decoding: text, as: UTF8.self)).publicKey
+  }
 }
 
 /// Closes a new or restored cluster. Its founder serves no client and admits no member until then.
@@ -26,22 +34,31 @@ extension Node {
   /// The longest lifetime that a token can have.
   private static let founderTokenLifetime = TimeSpan.hours(24 * 3_660)
 
+  public var isFounding: Bool { accessWork.founderToken != nil }
+
+  /// Lets this leader raise the machine version within the next seconds.
+  public func consentToRaise() { step(.consentToRaise) }
+
   /// Takes the next step. Each one can be repeated after a crash.
   func closeNewCluster() {
     guard let hash = accessWork.founderToken, !accessWork.isClosing, isLeading,
       machineVersion.follows(.enrolment)
     else { return }
     accessWork.isClosing = true
-    let own = options.tls?.ownHosts == nil ? nil : tls?.current.own
     guard !access.isOn || access.holder(of: .token(hash)) == nil else { return endFounding() }
-    var command = Command(
-      CommandHeader(.enableAccess, principal: BuiltInPrincipal.owner(options.name)),
-      body: EnableAccessRequest(secretHash: hash.bytes, lifetime: Node.founderTokenLifetime)
-        .encoded())
-    if let own, access.nodeKeys[options.name] != own.keyHash {
-      command = Command(
-        CommandHeader(.enrol, principal: BuiltInPrincipal.owner(options.name)),
-        body: EnrolCommand(founder: options.name, key: own.keyHash).encoded())
+    func owners(_ kind: CommandKind, _ body: Bytes) -> Command {
+      Command(CommandHeader(kind, principal: BuiltInPrincipal.owner(options.name)), body: body)
+    }
+    var command = owners(
+      .enableAccess,
+      EnableAccessRequest(secretHash: hash.bytes, lifetime: Node.founderTokenLifetime).encoded())
+    if hasOwnAuthority, let key = tls?.current.own?.keyHash, access.nodeKeys[options.name] != key {
+      command = owners(.enrol, EnrolCommand.members([.init(options.name, key: key)]).encoded())
+    } else if let key = accessWork.recoveryKey, settings?.backups.recoveryPublicKey != key {
+      let update = UpdateSettingsRequest(
+        settings: Settings(backups: BackupSettings(recoveryPublicKey: key)),
+        updateMask: ["backups.recovery_public_key"])
+      command = owners(.updateSettings, update.encoded())
     }
     submit(command, for: nil) { [weak self] answer in
       guard let self, end == nil else { return }

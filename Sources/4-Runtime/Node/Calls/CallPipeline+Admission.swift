@@ -226,6 +226,15 @@ extension CallPipeline {
     case .resourceExhausted where Failure(status).reason == .rateLimited: reason = .rateLimited
     default: return
     }
+    // A browser calls the access service without credentials in order to sign in.
+    if call.requester.proof == .nothing,
+      call.method.definition.service != Methods.AccessService.name
+    {
+      node.accessWork.lockedOut.add(
+        call.requester.origin, calling: String(call.method.definition.name),
+        closed: directory.table.closed,
+        at: node.wallClock)
+    }
     var record = call.auditRecord()
     record.code = StatusCode(rawValue: status.code.rawValue) ?? .unknown
     record.reason = reason.rawValue

@@ -23,6 +23,8 @@ public import Units
 public final class Node {
   public let turn: Turn
   public let options: NodeOptions
+  /// The reason why this leader does not complete an upgrade, for the status.
+  public var upgradeObstacle: String?
   public let logger: Logger
   let started: Monotonic
   /// A single thread for work that may block, such as opening files, transferring snapshots and

@@ -24,7 +24,7 @@ public struct NodeOptions: Sendable {
   /// Founds a cluster if the directory is empty; has no effect otherwise.
   public var founds: Bool
   /// If the node was removed or left the cluster, moves its old data aside and joins as a new
-  /// member. Has no effect otherwise.
+  /// member. A ticket sets it.
   public var rejoins: Bool
   /// The certificates for connections with clients and other nodes, or nil for plaintext.
   public var tls: NodeTLS?
@@ -32,6 +32,8 @@ public struct NodeOptions: Sendable {
   public var keyFile: String?
   /// Where the node keeps the keys that it makes or receives. Nil if it does neither.
   public var machineDirectory: MachineDirectory?
+  /// Where the node keeps its daily backups, and how many. Nil if it takes none.
+  public var backups: (directory: String, keep: Int)?
   /// Whether the operator has asked for a cluster that may be open to everybody.
   public var isInsecure = true
   /// The versions that the node claims to support. Only tests change them.
@@ -109,6 +111,12 @@ extension NodeOptions {
     set { replica.pacing.isOn = newValue }
   }
 
+  /// Whether the machine version rises only once `Services` has agreed.
+  public var awaitsConsentToRaise: Bool {
+    get { replica.awaitsConsentToRaise }
+    set { replica.awaitsConsentToRaise = newValue }
+  }
+
   /// Whether a large jump of the system clock is ignored at first.
   public var guardsClock: Bool {
     get { replica.guardsClock }
@@ -117,6 +125,13 @@ extension NodeOptions {
 }
 
 extension NodeOptions {
+  /// Tells the operator how a node that has left its cluster becomes a member again.
+  var rejoinAdvice: String {
+    tls?.ownHosts == nil
+      ? "move \(dataDirectory) aside, and start it with --join"
+      : "run what 'clusterctl member join-command \(name)' prints, which moves its data aside"
+  }
+
   var versions: PeerVersions {
     PeerVersions(protocolVersion: peerVersion, machineVersion: machineVersion)
   }

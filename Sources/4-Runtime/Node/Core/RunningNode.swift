@@ -56,11 +56,13 @@ public final class RunningNode: Sendable {
       let founderToken = try await pool.runIfActive(eventLoop: loop) {
         Result<ContentHash?, NodeEnd> { () throws(NodeEnd) in try options.founderToken() }
       }.get().get()
+      let recoveryKey = try await pool.runIfActive(eventLoop: loop) { options.founderRecoveryKey() }
+        .get()
       let (node, inbox) = try await loop.submit {
         let turn = Turn(eventLoop: loop, polls: polls)
         let node = Node(turn: turn, options: options, pool: pool, logger: logger)
         node.certificates = certificates
-        node.accessWork.founderToken = founderToken
+        (node.accessWork.founderToken, node.accessWork.recoveryKey) = (founderToken, recoveryKey)
         node.onEnd = { ended.succeed($0) }
         return (NIOLoopBound(node, eventLoop: loop), node.inbox)
       }.get()

@@ -28,6 +28,12 @@ public struct StartCheck: Sendable {
 
   public var isMember: Bool { DataDirectory.savedMembership(path: path) != nil && !isRemoved }
 
+  /// The number of members that the node knew when it last ran, or nil if it has not run yet.
+  public var memberCount: Int? {
+    DataDirectory.savedMembership(path: path).flatMap { Configuration(decoding: $0.configuration) }?
+      .members.count
+  }
+
   /// Whether the node was removed from its cluster, and knows it.
   public var isRemoved: Bool { (try? DataDirectory.removalReason(path: path)) != nil }
 

@@ -155,8 +155,8 @@ extension Node {
         """
         \(options.name) (\(id)) is leaving the cluster because its \(what) has diverged: its \
         digest at entry \(divergence.index) is \(divergence.own), but a majority of the voters \
-        has \(divergence.majority); keep \(options.dataDirectory) for inspection, and start the \
-        node with --rejoin to move its data aside and join as a new member
+        has \(divergence.majority); keep its data for inspection. To join as a new member, \
+        \(options.rejoinAdvice)
         """))
   }
 

@@ -2,6 +2,7 @@ import Certificates
 import Files
 import GRPC
 import Logging
+import Messages
 import NIOCore
 import NIOPosix
 public import Sealing
@@ -9,9 +10,30 @@ import Units
 
 struct KeyWatch {
   var ring = KeyRing(reading: nil)
+  /// The contents of the key files, for other nodes and for backups.
+  var files = Internal.PrivateKeys()
+  var hasRecoveryKey = false
   var isReading = false
   /// The callbacks that wait for the next read of the file.
   var waiting: [() -> Void] = []
+}
+
+extension NodeOptions {
+  /// Whether the node makes or receives its key file by itself.
+  public var ownsKeyFile: Bool {
+    keyFile != nil && keyFile == machineDirectory?.path(of: .secretKeys)
+  }
+
+  fileprivate typealias Keys = (ring: KeyRing, files: Internal.PrivateKeys, hasRecoveryKey: Bool)
+
+  /// The files are read last, so that they contain every key in the ring. Blocks.
+  fileprivate func readKeys() -> Keys {
+    let ring = KeyRing(reading: ownsKeyFile && !Files.exists(keyFile ?? "") ? nil : keyFile)
+    let files = Internal.PrivateKeys(
+      secrets: keyFile.flatMap { Files.readRegular($0, limit: 1 << 20) } ?? [],
+      authority: (try? machineDirectory?.read(.authorityKey)) ?? [])
+    return (ring, files, machineDirectory?.has(.recoveryKey) == true)
+  }
 }
 
 /// Watches the file with the keys that encrypt secrets, which may change while the node runs.
@@ -19,13 +41,18 @@ extension Node {
   /// The keys from the file, at most two seconds out of date.
   public var keyRing: KeyRing { keyWatch.ring }
 
+  /// The file with a new cluster's recovery key, if it is still on this node.
+  public var recoveryKeyFile: String? {
+    keyWatch.hasRecoveryKey ? options.machineDirectory?.path(of: .recoveryKey) : nil
+  }
+
+  /// Whether a restore would need the recovery key.
+  public var hasPrivateKeys: Bool { keyWatch.files != Internal.PrivateKeys() }
+
   /// The first read is on the loop, so that no call finds the node without its keys.
   func watchKeyFile() {
-    guard let path = options.keyFile else { return }
-    // A new member receives this file when it joins.
-    if options.machineDirectory?.path(of: .secretKeys) != path || Files.exists(path) {
-      use(KeyRing(reading: path))
-    }
+    guard options.keyFile != nil else { return }
+    use(options.readKeys())
     pollKeyFile()
   }
 
@@ -46,19 +73,21 @@ extension Node {
 
   private func readKeyFile() {
     guard !keyWatch.isReading, !keyWatch.waiting.isEmpty else { return }
-    let (path, waiting) = (options.keyFile, keyWatch.waiting)
+    let (options, waiting) = (options, keyWatch.waiting)
     (keyWatch.isReading, keyWatch.waiting) = (true, [])
-    pool.runIfActive(eventLoop: turn.eventLoop) { KeyRing(reading: path) }
+    pool.runIfActive(eventLoop: turn.eventLoop) { options.readKeys() }
       .assumeIsolated().whenComplete { [weak self] result in
         guard let self else { return }
         keyWatch.isReading = false
-        if case .success(let ring) = result { use(ring) }
+        if case .success(let keys) = result { use(keys) }
         for next in waiting { next() }
         readKeyFile()
       }
   }
 
-  private func use(_ ring: KeyRing) {
+  private func use(_ keys: NodeOptions.Keys) {
+    let ring = keys.ring
+    (keyWatch.files, keyWatch.hasRecoveryKey) = (keys.files, keys.hasRecoveryKey)
     guard ring.ids != keyRing.ids || ring.problem != keyRing.problem else { return }
     keyWatch.ring = ring
     if let problem = ring.problem {

@@ -131,7 +131,7 @@ struct OpenedDirectory: Sendable {
     }
   }
 
-  /// Throws if the node was removed or left the cluster, unless `--rejoin` was given.
+  /// Throws if the node was removed or left the cluster, unless it has a ticket.
   private static func rejoinIfRequested(
     _ options: NodeOptions, _ incarnation: Incarnation
   ) throws {

@@ -104,7 +104,7 @@ struct DamageResponse {
         """
         \(damage.what). This node is the only voter of its cluster, so no other node has a copy \
         of its data and nothing was moved. Restore a backup into an empty directory with \
-        'clusterctl snapshot restore', or see what can be recovered with 'clusterctl recover \
+        'clusterctl backup restore', or see what can be recovered with 'clusterctl recover \
         --data \(path) --inspect'
         """)
     case .unknown:
@@ -114,7 +114,7 @@ struct DamageResponse {
         \(damage.what). It is not possible to tell from \(path) whether another node has a copy \
         of the data, so nothing was moved. If other nodes have the data, move the directory \
         away and start this node with --join. Otherwise, restore a backup into an empty \
-        directory with 'clusterctl snapshot restore'
+        directory with 'clusterctl backup restore'
         """)
     case .elsewhere: break
     }

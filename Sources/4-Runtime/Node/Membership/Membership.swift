@@ -16,6 +16,7 @@ struct Membership {
   var foreignClusters: [Address: String] = [:]
   /// Whether the marker that keeps this node out of its cluster is being written.
   var isLeaving = false
+  var checks: UInt64 = 0
 }
 
 extension Node {

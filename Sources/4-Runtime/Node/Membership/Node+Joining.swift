@@ -245,7 +245,8 @@ extension Node {
         id,
         NodeJoinRequest(
           name: request.name, incarnation: Incarnation(request.incarnation),
-          address: request.address, isProved: proof.isEncrypted || proof.isLoopback,
+          address: request.address,
+          isProved: proof.isEncrypted || proof.isLoopback || options.isInsecure,
           knownVersion: versions.machineVersion)))
   }
 

@@ -2,19 +2,15 @@ import Certificates
 import GRPC
 import Logging
 import Messages
-import NIOCore
-import NIOPosix
 import Raft
 import StateMachine
 import Units
 
-/// The public keys by which the members know each other, and the private keys that they share.
+/// The public keys by which the members know each other.
 extension Node {
-  // MARK: Public keys
-
   /// A new member that is still catching up would know only the keys of members that may be gone.
   func updateNodeKeys() {
-    guard options.tls?.ownHosts != nil, pipeline.directory.isKnown,
+    guard hasOwnAuthority, pipeline.directory.isKnown,
       access.revision > accessWork.nodeKeys.revision
     else { return }
     use(NodeKeys(access.nodeKeys, revision: access.revision))
@@ -56,9 +52,11 @@ extension Node {
 
   /// Rejects a caller that has a node's certificate, but not that node's key.
   func refusal(ofKeyIn call: ServerCall) -> Failure? {
-    guard !accessWork.nodeKeys.hashes.isEmpty, let certificate = call.certificate,
-      !accessWork.nodeKeys.admits(certificate)
-    else { return nil }
+    guard !accessWork.nodeKeys.hashes.isEmpty, let certificate = call.certificate else {
+      return nil
+    }
+    guard certificate.node != nil else { return refusal(ofClient: certificate) }
+    guard !accessWork.nodeKeys.admits(certificate) else { return nil }
     let name = ParsedCertificate.printable(certificate.node ?? "")
     return Failure(
       .permissionDenied, .permissionDenied,
@@ -68,32 +66,20 @@ extension Node {
       """)
   }
 
-  // MARK: Private keys
-
-  /// Adds the keys that a new member needs before it votes. They are two small files.
-  func addPrivateKeys(to response: inout Internal.JoinResponse, for call: ServerCall) {
-    guard !options.isInsecure, call.isEncrypted, call.isFromNode,
-      options.tls?.allowsPlaintext == false
-    else { return }
-    response.secretKeys = options.keyFile.flatMap { try? FileSystem.read($0) } ?? []
-    response.authorityKey = (try? options.machineDirectory?.read(.authorityKey)) ?? []
-  }
-
-  /// Stores the keys that this node has received, and then calls `next`.
-  func storePrivateKeys(of response: Internal.JoinResponse, then next: @escaping () -> Void) {
-    guard let directory = options.machineDirectory else { return next() }
-    // An operator's own key file is never written.
-    let keys = options.keyFile == directory.path(of: .secretKeys) ? response.secretKeys : []
-    let authority = options.tls?.ownHosts == nil ? [] : response.authorityKey
-    pool.runIfActive(eventLoop: turn.eventLoop) {
-      try directory.remove(.founding)
-      if !keys.isEmpty { try directory.write(keys, to: .secretKeys) }
-      if !authority.isEmpty { try directory.write(authority, to: .authorityKey) }
-    }.assumeIsolated().whenComplete { [weak self] result in
-      guard let self, end == nil else { return }
-      if case .failure(let error) = result { return finish(NodeEnd(.io, "\(error)")) }
-      accessWork.founderToken = nil
-      rereadKeyFile(then: next)
+  /// A client's certificate proves its subject only by its signature, which a replaced CA could forge.
+  private func refusal(ofClient certificate: ParsedCertificate) -> Failure? {
+    guard !certificate.isOfWorker, let authority = certificates?.authority,
+      authority.trusted.count > 1
+    else { return nil }
+    let pair = [certificate, authority.certificate]
+    if accessWork.sharing.checkedClients.contains(pair) { return nil }
+    guard certificate.isIssued(by: authority.certificate) else {
+      return .unauthenticated(
+        "the CA that issued this client certificate has been replaced: use a token")
     }
+    if accessWork.sharing.checkedClients.count < 1_000 {
+      accessWork.sharing.checkedClients.insert(pair)
+    }
+    return nil
   }
 }

@@ -75,13 +75,10 @@ extension Node {
     let index = entry("index").flatMap(UInt64.init) ?? 0
     let continuesOwnCluster = index >= Node.continuedIndex && index > last
     // `recover` keeps the second half of the ID. A majority of old nodes would run every job again.
-    if continuesOwnCluster, theirs.hasSuffix(RecordID(cluster.low).text) {
-      let why = """
-        the data directory \(options.dataDirectory) belongs to cluster \(cluster), but the node at \(other) \
-        belongs to cluster \(theirs), which 'clusterctl recover' has made its successor: move the directory \
-        aside, and start this node with --join \(other)
-        """
-      return finish(NodeEnd(.data, why))
+    if theirs.hasSuffix(RecordID(cluster.low).text) {
+      // Otherwise the other node is the old one, and stops when it finds this cluster.
+      if continuesOwnCluster { finish(superseded(by: theirs, at: other)) }
+      return
     }
     guard options.join.contains(other), !isMembers || !canFormMajority || continuesOwnCluster else {
       if logged.otherCluster != theirs {
@@ -108,6 +105,34 @@ extension Node {
         """))
   }
 
+  private func superseded(by successor: String, at other: Address) -> NodeEnd {
+    NodeEnd(
+      .data,
+      """
+      the data directory \(options.dataDirectory) belongs to cluster \(cluster), but the node at \(other) \
+      belongs to cluster \(successor), which 'clusterctl recover' has made its successor: to join that \
+      cluster, \(options.rejoinAdvice)
+      """)
+  }
+
+  /// Asks the members that are not connected whether `recover` has made a new cluster of them. A majority that
+  /// was only cut off would otherwise go on running every job beside that cluster.
+  private func lookForSuccessor() {
+    for member in configuration.configuration.members
+    where member.id != id && peers.inbound[member.id] == nil {
+      guard let other = Address(member.address) else { continue }
+      sendJoinRequest(to: other, Internal.JoinRequest(onlyAsks: true).encoded()) {
+        [weak self] reply in
+        guard let self, end == nil, reply.status.isOK,
+          let answer = try? Internal.JoinResponse(decoding: reply.message), answer.node != 0,
+          answer.clusterLow == cluster.low, answer.clusterHigh >> 40 > cluster.high >> 40
+        else { return }
+        let theirs = ClusterID(high: answer.clusterHigh, low: answer.clusterLow)
+        finish(superseded(by: theirs.description, at: other))
+      }
+    }
+  }
+
   /// Whether the voters still form a majority without those at whose addresses another cluster
   /// responds.
   private var canFormMajority: Bool {
@@ -130,6 +155,8 @@ extension Node {
         findMovedMembers()
         learnNodeKeys()
       }
+      membership.checks += 1
+      if membership.checks % 3 == 0 { lookForSuccessor() }
       watchMembership()
     }
   }
@@ -213,15 +240,11 @@ extension Node {
 
 extension NodeEnd {
   static func removed(_ options: NodeOptions, _ id: NodeID, _ cluster: ClusterID) -> NodeEnd {
-    let remedy =
-      options.tls?.ownHosts == nil
-      ? "start it with --rejoin"
-      : "run what 'clusterctl member join-command \(options.name)' prints"
-    return NodeEnd(
+    NodeEnd(
       .removed,
       """
-      \(options.name) (\(id)) was removed from cluster \(cluster): \(remedy) to move the data in \
-      \(options.dataDirectory) aside and join as a new member
+      \(options.name) (\(id)) was removed from cluster \(cluster): to join as a new member, \
+      \(options.rejoinAdvice)
       """)
   }
 }

@@ -189,6 +189,7 @@ extension Node {
     serve(into: &router, Method.sendPulses, .local) { [unowned self] in acceptPulses($0.call) }
     serveJoins(into: &router)
     serveProposals(into: &router)
+    serveKeys(into: &router)
   }
 
   /// Checks which node opened a stream. A failure says why the stream is rejected.

@@ -49,8 +49,8 @@ struct PeerProof: Hashable, Sendable {
     return Failure(
       .permissionDenied, .permissionDenied,
       """
-      \(who ?? "the caller did not present a node certificate"): create one with 'clusterctl \
-      cert init pki --node \(name ?? "NAME")=HOST', and start the node with --tls-directory
+      \(who ?? "the caller did not present a node certificate"): join it with 'clusterctl \
+      member join-command \(name ?? "NAME")', or with an outside CA, start it with --tls-directory
       """)
   }
 }

@@ -4,8 +4,9 @@ public import Messages
 import NIOCore
 import NIOPosix
 import Replica
+import Sealing
 import StateMachine
-import Storage
+public import Storage
 public import Units
 
 /// A checkpoint that can be read as a backup file: first the file's header, then the checkpoint's
@@ -42,6 +43,8 @@ public final class Backup {
   public var size: UInt64 { header.archiveSize(headerSize: encodedHeader.count) }
   /// Where the files end and the trailer begins. The client that writes the file adds the trailer.
   public var trailerOffset: UInt64 { UInt64(encodedHeader.count) + header.manifest.totalSize }
+
+  public var contents: BackupContents { BackupContents(header: encodedHeader, reader) }
 
   /// The first message of the backup's stream.
   public var headerMessage: SaveSnapshotResponse.Header {
@@ -204,6 +207,12 @@ extension Node {
       return completion(.failure(Node.backupFailure("the checkpoint's files are missing")))
     }
     header.manifest = manifest
+    if let key = settings?.backups.recoveryPublicKey, !key.isEmpty, hasPrivateKeys {
+      do { header.sealedKeys = try RecoveryKey.seal(keyWatch.files.encoded(), for: key) } catch {
+        dropCheckpoint(id)
+        return completion(.failure(Node.backupFailure(error.description)))
+      }
+    }
     let backup = Backup(id, header, reader)
     snapshots.backups.ready.append(backup)
     completion(.success(backup))

@@ -20,18 +20,26 @@ struct CertificateWatch: Sendable {
   private(set) var candidate: CertificateSet?
   /// Whether every user on this host can read the private key.
   private(set) var isKeyExposed = false
-  private let files: CertificateFiles
+  /// Set while the cluster's own CA issues this node's certificate. An import sets it while the node runs.
+  private(set) var ownHosts: [String]?
+  /// That CA, once the node has its key.
+  private(set) var authority: OwnAuthority?
+  private var authorityText: Bytes?
+  private(set) var files: CertificateFiles
   private var reloader: CertificateReloader
   private let options: NodeOptions
 
   /// Reads the files named in `options`. Returns nil if TLS is not configured.
   init?(_ options: NodeOptions) throws(NodeEnd) {
     guard let tls = options.tls else { return nil }
-    (files, self.options) = (tls.files, options)
+    (files, ownHosts, self.options) = (tls.files, tls.ownHosts, options)
     // Created before the files are read, so that a change in between is detected.
     reloader = CertificateReloader(tls.files, node: options.name)
     do throws(CertificateProblem) {
-      try options.renewCertificate(at: Clock.now)
+      if let hosts = tls.ownHosts {
+        try options.machineDirectory?.renew(node: options.name, hosts: hosts, at: Clock.now)
+        authority = try options.machineDirectory?.authority()
+      }
       let set = try CertificateSet(reading: tls.files, at: Clock.now, node: options.name)
       credentials = try TLSCredentials(set, minimum: tls.minimum)
     } catch {
@@ -48,11 +56,7 @@ struct CertificateWatch: Sendable {
   /// if there is one to log.
   mutating func poll(at now: Instant) -> Change? {
     checkKey()
-    if let own = credentials.current.own, let hosts = options.tls?.ownHosts,
-      MachineDirectory.isDue(own, at: now) || !hosts.allSatisfy(own.covers)
-    {
-      do { try options.renewCertificate(at: now) } catch { return refuse(error) }
-    }
+    do { try renew(at: now) } catch { return refuse(error) }
     switch reloader.poll(at: now) {
     case .unchanged: return nil
     case .refused(let why):
@@ -71,6 +75,24 @@ struct CertificateWatch: Sendable {
       }
       return use(set)
     }
+  }
+
+  /// Signs a new certificate if the present one is due, or if the node has received another CA.
+  private mutating func renew(at now: Instant) throws(CertificateProblem) {
+    guard let directory = options.machineDirectory, let own = credentials.current.own,
+      let text = try directory.read(.authorityKey),
+      text != authorityText || ownHosts != nil && MachineDirectory.isDue(own, at: now)
+    else { return }
+    if ownHosts == nil, directory.continues(credentials.current.authorities) {
+      try directory.adoptKey(of: credentials.current)
+      (ownHosts, files) = ([], directory.nodeFiles)
+      reloader = CertificateReloader(files, node: options.name)
+    }
+    if let ownHosts {
+      try directory.renew(node: options.name, hosts: ownHosts, at: now)
+      authority = try directory.authority()
+    }
+    authorityText = text
   }
 
   /// Starts using the candidate, unless that would isolate this node from `others`. In that case it
@@ -97,12 +119,5 @@ struct CertificateWatch: Sendable {
     guard why != problem else { return nil }
     problem = why
     return .refused(why)
-  }
-}
-
-extension NodeOptions {
-  fileprivate func renewCertificate(at now: Instant) throws(CertificateProblem) {
-    guard let hosts = tls?.ownHosts else { return }
-    try machineDirectory?.renew(node: name, hosts: hosts, at: now)
   }
 }

@@ -65,9 +65,9 @@ extension Node {
 
   /// Problems with the files in use that do not prevent the node from running.
   var certificateWarnings: [String] {
-    guard let certificates, let files = options.tls?.files else { return [] }
+    guard let certificates else { return [] }
     var warnings: [String] = []
-    if certificates.isKeyExposed, let key = files.key {
+    if certificates.isKeyExposed, let key = certificates.files.key {
       warnings.append(
         """
         the private key of \(options.name) is readable by all users on its host: run 'chmod 600 \
@@ -79,9 +79,7 @@ extension Node {
       warnings.append(
         """
         the certificate of \(options.name) is not valid for \(address.host), the host that \
-        clients connect to: run 'clusterctl cert renew pki --node \
-        \(options.name)=\(address.host)' with all of the node's hosts, and copy the new files \
-        to the node
+        clients connect to: have it issued for that host too
         """)
     }
     return warnings

@@ -9,6 +9,9 @@ extension Node {
   /// This node's certificate and trusted CAs, or nil without TLS.
   var tls: TLSCredentials? { certificates?.credentials }
 
+  /// Whether the cluster has its own CA, so that it enrols machines and knows them by their keys.
+  public var hasOwnAuthority: Bool { certificates?.ownHosts != nil }
+
   /// How this node connects to the node `name`, or to any node if that is nil.
   func security(toward name: String?) -> ClientSecurity {
     guard let tls, let settings = options.tls else { return .plaintext }

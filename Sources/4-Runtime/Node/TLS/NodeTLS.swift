@@ -10,9 +10,11 @@ public struct NodeTLS: Hashable, Sendable {
   /// Also accepts plaintext, and falls back to it for peers without certificates. Intended for use
   /// while a cluster migrates to TLS.
   public var allowsPlaintext = false
-  /// Set if the cluster has its own CA. The node then renews its certificate for these hosts, enrols
-  /// machines, and checks the keys of its peers.
+  /// Set if the node starts with the cluster's own CA, and renews its certificate for these hosts.
   public var ownHosts: [String]?
+
+  /// Whether another program renews the node's certificate, so that `doctor` need not ask for the CA's key.
+  public var isRenewedElsewhere = false
 
   public init(files: CertificateFiles) { self.files = files }
 }

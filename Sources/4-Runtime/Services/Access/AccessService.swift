@@ -16,10 +16,11 @@ struct AccessService {
       let request = try CreateTokenRequest(decoding: call.request)
       try AccessService.refuseSecret(request.token?.principal, request.binding?.principal)
       try refuseAddress(request.token?.principal, "token.principal")
-      if request.token?.machine?.ticket == true, node.options.tls?.ownHosts == nil {
+      if request.token?.machine?.ticket == true, !node.hasOwnAuthority {
         throw .field(
           "token.machine.ticket", .fieldInvalid,
-          "this cluster has no certificate authority of its own, so nothing could redeem a ticket")
+          "this cluster does not have its CA's key, so it cannot issue tickets: see 'clusterctl cert import'"
+        )
       }
       return Command(try context.header(.createToken, call, Method.createToken), body: call.request)
     }

@@ -1,11 +1,13 @@
 internal import Certificates
 internal import GRPC
 internal import Messages
+internal import NIOCore
 internal import Node
 internal import StateMachine
 internal import Units
 
-/// Implements `Enrol`. Its callers are not authenticated, so only a valid ticket reaches the log.
+/// Implements `ReplaceAuthority` and `Enrol`. The callers of `Enrol` are not authenticated, so only a valid
+/// ticket reaches the log.
 final class EnrolmentService {
   private let node: Node
   /// The calls that this node has received from each host since `countedSince`.
@@ -18,6 +20,9 @@ final class EnrolmentService {
   init(_ node: Node) { self.node = node }
 
   func register(into router: inout Router) {
+    node.serve(into: &router, Methods.AccessService.replaceAuthority, .leader) { [self] call in
+      do throws(Failure) { try replaceAuthority(call) } catch { call.fail(error) }
+    }
     node.serve(
       into: &router, Methods.AccessService.enrol, .leader,
       answersLocally: { [self] call in
@@ -32,6 +37,43 @@ final class EnrolmentService {
         do throws(Failure) { try enrol(call) } catch { call.fail(error, at: answer.position) }
       }
     }
+  }
+
+  private func replaceAuthority(_ call: NodeCall) throws(Failure) {
+    let key = try ReplaceAuthorityRequest(decoding: call.request).privateKey
+    guard key.utf8.count <= Self.maxBytes else {
+      throw .field(
+        "private_key", .fieldInvalid, "the key is larger than \(ByteCount(Self.maxBytes))")
+    }
+    guard node.machineVersion.follows(.enrolment) else {
+      throw Failure(.unimplemented, .unimplemented, "the cluster must finish its upgrade first")
+    }
+    node.audit(call, subject: key.isEmpty ? "new CA" : "imported CA") { [self] in
+      node.replaceAuthority(importing: key.isEmpty ? nil : Bytes(key.utf8)) { [self] result in
+        switch result {
+        case .failure(let failure): call.fail(failure)
+        case .success(let authority):
+          respond(call, once: authority, by: node.turn.now + .seconds(15))
+        }
+      }
+    }
+  }
+
+  /// A client that trusts only the new CA needs nodes that already use it.
+  private func respond(_ call: NodeCall, once authority: ParsedCertificate, by end: Monotonic) {
+    if call.isEnded { return call.release() }
+    let pending = node.members(without: authority)
+    guard pending.isEmpty && !node.access.nodeKeys.isEmpty || node.turn.now >= end else {
+      node.shareKeysSoon()
+      node.turn.eventLoop.assumeIsolated().scheduleTask(in: .milliseconds(250)) { [self] in
+        respond(call, once: authority, by: end)
+      }
+      return
+    }
+    let text = String(decoding: authority.pem, as: UTF8.self)
+    call.respond(
+      ReplaceAuthorityResponse(authority: text, pendingNodes: pending).encoded(),
+      at: node.appliedPosition)
   }
 
   private func excess(_ call: NodeCall) -> Failure? {
@@ -53,7 +95,7 @@ final class EnrolmentService {
 
   private func enrol(_ call: NodeCall) throws(Failure) {
     let request = try EnrolRequest(decoding: call.request)
-    guard let directory = node.options.machineDirectory, node.options.tls?.ownHosts != nil else {
+    guard let directory = node.options.machineDirectory, node.hasOwnAuthority else {
       throw Failure(
         .failedPrecondition, .fieldInvalid,
         "this cluster has no certificate authority of its own, so it cannot enrol machines")
@@ -75,8 +117,11 @@ final class EnrolmentService {
       }
       do {
         let made = try directory.issue(to: machine.name, key: key, hosts: hosts, at: node.wallClock)
-        return EnrolResponse(certificate: String(decoding: made, as: UTF8.self), machine: machine)
-          .encoded()
+        let authority = try directory.authority()?.certificate.pem ?? []
+        return EnrolResponse(
+          certificate: String(decoding: made, as: UTF8.self), machine: machine,
+          authority: String(decoding: authority, as: UTF8.self)
+        ).encoded()
       } catch { throw Failure(.failedPrecondition, .fieldInvalid, error.description) }
     }
     guard !request.ticket.isEmpty else {
@@ -96,7 +141,7 @@ final class EnrolmentService {
     let response = try response(for: machine)
     guard machine.ticket else { return call.respond(response, at: node.appliedPosition) }
     if machine.kind == .node { try checkReplacement(by: machine) }
-    let body = EnrolCommand(ticket: ticket, key: key.hash).encoded()
+    let body = EnrolCommand.ticket(ticket, key: key.hash).encoded()
     // The caller has no role yet, so the leader acts for it.
     var header = CommandHeader(.enrol, principal: BuiltInPrincipal.node(node.options.name))
     header.origin = call.requester.origin
@@ -108,6 +153,12 @@ final class EnrolmentService {
 
   /// A ticket for a member's name cuts that member off at once.
   private func checkReplacement(by machine: Machine) throws(Failure) {
+    guard !node.access.nodeKeys.isEmpty else {
+      throw Failure(
+        .failedPrecondition, .memberUnknown,
+        "some members have not received the CA's key yet: start or remove the members that are down"
+      )
+    }
     let members = node.status().members
     guard let old = members.first(where: { $0.name == machine.name }) else { return }
     let voters = members.filter { $0.role == .voter }

@@ -13,6 +13,8 @@ struct Diagnosis {
   let buckets: BucketTransfers
   let hookRejections: HookRejections
   let machines: MachineBinding
+  let backups: BackupKeeper
+  let upgrade: UpgradeGate
 
   /// How long to wait for the other members to report their status.
   static let memberPatience = TimeSpan.seconds(2)
@@ -139,17 +141,22 @@ struct Diagnosis {
     facts.keys = node.readMachine { $0.keyUsage }
     // Do not wait for the key file to be reread, because its disk may hang.
     facts.keyWarning = node.keyWarning
-    if node.machineVersion.follows(.backupTime) {
+    // A restored cluster takes no backups until its release, and its last one is as old as its state.
+    if node.machineVersion.follows(.backupTime), node.heldSince == nil {
       facts.lastBackup = node.readMachine { $0.lastBackup ?? .epoch }
     }
+    (facts.backups, facts.takesBackups) = (
+      node.settings?.backups ?? BackupSettings(), node.options.backups != nil
+    )
+    facts.recoveryKey = backups.recoveryKeyFinding
     facts.time = node.clockWarning.map { .bad($0.text, Node.clockRemedy) }
     facts.trial = node.trial
     facts.hooks =
       hookRejections.findings(of: own.name, at: facts.now)
-      + machines.findings(of: own.name, at: facts.now)
+      + machines.findings(of: own.name, at: facts.now) + backups.findings + upgrade.findings
     if node.isOpenToAll {
       let text = "access control is off, so anybody who can connect to a node can run commands"
-      let remedy = "run 'clusterctl access enable'"
+      let remedy = "give your programs tokens, and run 'clusterctl access enable'"
       facts.access =
         node.options.isInsecure
         ? .advice(text, remedy)
@@ -169,6 +176,10 @@ struct Diagnosis {
       inUse: own.certificates, acceptsPlaintext: own.transport != .tls,
       isLoopback: node.options.listen.isLoopback, problem: own.certificateProblem,
       warnings: own.certificateWarnings)
+    facts.certificate.isOwn = node.hasOwnAuthority
+    facts.certificate.canImport =
+      !node.options.isInsecure && node.options.tls?.isRenewedElsewhere == false
+      && node.machineVersion.follows(.enrolment)
     facts.space = Facts.Space(level: own.disk, free: own.freeBytes, lowMark: node.lowDiskMark)
     return facts
   }
@@ -214,7 +225,8 @@ struct Diagnosis {
       guard member.id != node.id else {
         members[index].report = Facts.Report(
           release: own.version, applied: own.appliedIndex.rawValue,
-          committed: own.commitIndex.rawValue)
+          committed: own.commitIndex.rawValue, isInsecure: node.options.isInsecure,
+          acceptsPlaintext: own.transport != .tls)
         learn(from: ClusterService(context: ServiceContext(node: node)).status(nil))
         continue
       }
@@ -252,7 +264,8 @@ struct Diagnosis {
     return Facts.Report(
       release: found.version, applied: found.applied, committed: found.committed,
       clockOffset: time - (sent + half), clockError: half,
-      couldLead: hasKeys && found.disk == .normal)
+      couldLead: hasKeys && found.disk == .normal, isInsecure: found.insecure,
+      acceptsPlaintext: found.transport != .tls)
   }
 }
 

@@ -35,6 +35,8 @@ struct Facts {
     var clockError = TimeSpan.zero
     /// Whether the member has the keys and the disk space that a leader needs.
     var couldLead = false
+    var isInsecure = false
+    var acceptsPlaintext = false
   }
 
   struct Certificate {
@@ -46,6 +48,9 @@ struct Facts {
     /// The reason why changed certificate files could not be loaded.
     var problem: String?
     var warnings: [String] = []
+    /// Whether the node renews its certificate by itself, and whether it could be made to.
+    var isOwn = false
+    var canImport = false
   }
 
   struct Space {
@@ -74,6 +79,9 @@ struct Facts {
   var now = Instant.epoch
   /// When the last backup was taken: the epoch if never, and nil if the cluster does not record it.
   var lastBackup: Instant?
+  var backups = BackupSettings()
+  var takesBackups = false
+  var recoveryKey: Finding?
   /// Empty until the node has joined a cluster.
   var members: [Member] = []
   var leader: String?

@@ -1,20 +1,25 @@
+internal import Messages
 internal import Units
 
 extension Findings {
-  /// Long enough that a weekly backup causes no warning.
-  private static let maxBackupAge = TimeSpan.hours(8 * 24)
-
-  /// Reports when the last backup was taken. A cluster that has never had one may be a trial, so only
-  /// backups that have stopped cause a warning.
+  /// Checks that a recent backup exists away from the nodes. Each node checks its own backups.
   var backup: Finding? {
     guard let last = facts.lastBackup else { return nil }
-    guard last != .epoch else {
-      return .good("no backup has been recorded; take one with 'clusterctl snapshot save FILE'")
+    let (destination, age) = (facts.backups.destination, facts.now - last)
+    let time = Instant(seconds: last.seconds).shortText
+    guard destination.isEmpty else {
+      guard age > BackupShelf.maxAge else {
+        return .good("the last backup left the nodes at \(time)")
+      }
+      return .bad(
+        "no backup has reached \(destination) " + (last == .epoch ? "yet" : "since \(time)"),
+        "run 'clusterctl backup create', which shows the reason")
     }
-    let text = "the last backup was taken at \(Instant(seconds: last.seconds).shortText)"
-    guard facts.now - last > Findings.maxBackupAge else { return .good(text) }
-    return .warning(
-      "\(text), \((facts.now.seconds - last.seconds) / 86_400) days ago",
-      "check the job that takes your backups, or run 'clusterctl snapshot save FILE'")
+    // A weekly 'backup save' is enough.
+    guard age > .hours(8 * 24) else { return .good("the last backup was saved at \(time)") }
+    let remedy = "send them elsewhere with 'clusterctl backup setup --to DIRECTORY|BUCKET'"
+    return facts.takesBackups
+      ? .advice("all recent backups are on the nodes", remedy)
+      : .bad("there is no recent backup, and this node takes none", remedy)
   }
 }

@@ -11,8 +11,12 @@ extension Findings {
     for (index, one) in own.inUse.enumerated() {
       let isDue = one.urgency(at: now) > .fine
       guard isDue || index == 0 else { continue }
+      if own.isOwn, one.use == .node, !isDue {
+        texts.append("renews itself")
+        continue
+      }
       texts.append(one.use == .node ? one.when(at: now) : "\(one.title) \(one.when(at: now))")
-      let remedy = one.remedy(for: facts.name, at: now)
+      let remedy = one.remedy(at: now)
       if isDue, !remedies.contains(remedy) { remedies.append(remedy) }
     }
     let hasProblem = !remedies.isEmpty || own.problem != nil
@@ -23,15 +27,17 @@ extension Findings {
         : "connections over the network are unencrypted"
       texts.append("\(texts.isEmpty ? "no certificate" : "no node certificate"): \(index)")
       if !own.isLoopback {
-        remedies.append(
-          """
-          create certificates with 'clusterctl cert init', and set tls.directory to their \
-          directory
-          """)
+        remedies.append("move the cluster to TLS, as the manual's page on certificates describes")
       }
     } else if own.acceptsPlaintext {
       texts.append("unencrypted connections are still accepted")
       remedies.append("restart the node without allowPlaintext once all nodes and clients use TLS")
+    } else if !own.isOwn, own.canImport, remedies.isEmpty,
+      own.inUse.contains(where: { $0.use == .authority && $0.subject.hasSuffix("O=Carillon") })
+    {
+      // The name shows that `cert init` has made this CA, which no other tool renews.
+      texts.append("the cluster cannot renew it")
+      remedies.append("import the CA's key with 'clusterctl cert import DIRECTORY'")
     }
     if let problem = own.problem {
       texts.append("the changed certificate files cannot be loaded: \(problem)")

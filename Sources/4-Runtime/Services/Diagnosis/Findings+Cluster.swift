@@ -94,7 +94,7 @@ extension Findings {
       let replacement =
         facts.leader == nil
         ? "see the quorum check"
-        : "run 'clusterctl member replace \(member.name) NEW_NAME --address ADDRESS'"
+        : "join another machine under its name with 'clusterctl member join-command \(member.name)'"
       return .bad(
         "\(facts.name) gets no response from this node at \(member.address): \(member.failure)",
         """

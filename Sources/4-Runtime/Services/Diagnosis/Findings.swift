@@ -23,7 +23,7 @@ struct Findings {
       notifications?.of("", "notices"), consumers?.of("", "consumers"),
       deadLetters?.of("", "dead-letters"), tokens?.of("", "tokens"),
       authors?.of("", "authors"), teams?.of("", "teams"), bucket?.of("", "bucket"),
-      facts.access?.of("", "access"),
+      facts.access?.of("", "access"), facts.recoveryKey?.of("", "recovery-key"),
       backup?.of("", "backup"), operators?.of("", "operators"), heartbeat?.of("", "heartbeat"),
     ]
     for member in facts.members {

@@ -1,6 +1,7 @@
 internal import Messages
 internal import Node
 internal import Scheduler
+internal import Sealing
 internal import StateMachine
 internal import Units
 
@@ -21,6 +22,17 @@ struct ReleaseCall {
       let header = try context.header(.release, call, Methods.ClusterService.release)
       let command = Command(header, body: call.request)
       guard let backup = node.heldSince else { return context.submit(command, call) }
+      // Every job with a secret would fail at once.
+      let missing = node.readMachine { $0.secretKeys.map(\.id) }?.first {
+        !node.keyRing.ids.contains($0)
+      }
+      if let missing {
+        throw Failure.keyProblem(
+          """
+          \(node.options.name) lacks key \(missing), which encrypts the secrets: restore the backup again with \
+          its recovery key, give the nodes the key file, or replace the lost key as the manual describes
+          """)
+      }
       let (now, loss) = (node.wallClock, try ReleaseRequest(decoding: call.request).lossTime)
       if let loss, loss < backup || loss > now {
         throw Failure.field(

@@ -228,6 +228,7 @@ extension JobNotice {
     let reported = error.isEmpty ? "" : ": \(error)"
     switch reason {
     case "TIMEOUT": return "the run hit a time limit\(reported)"
+    case "MAY_HAVE_RUN": return "it may have run before the restore, so it was not started"
     case "ATTEMPT_LOST": return "the attempt was interrupted and will not be retried\(reported)"
     case "CLEANUP_FAILED": return "the run failed, and its cleanup did not complete\(reported)"
     case "POISONED": return "too many attempts in a row were interrupted\(reported)"

@@ -28,7 +28,7 @@ extension Node {
   /// neither the node nor the cluster uses secrets.
   var keyWarning: String? {
     let needed = readMachine { $0.secretKeys.map(\.id) } ?? []
-    guard options.keyFile != nil || !needed.isEmpty else { return nil }
+    guard options.keyFile != nil && !options.ownsKeyFile || !needed.isEmpty else { return nil }
     do {
       _ = try keyRing.key(needed.first { !keyRing.ids.contains($0) })
       return nil

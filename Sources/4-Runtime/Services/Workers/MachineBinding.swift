@@ -16,11 +16,15 @@ final class MachineBinding {
 
   /// Returns the `Hello` with which to open the session, or nil if the caller is not a known machine.
   func bind(_ hello: Hello, of call: NodeCall, on node: Node) throws(Failure) -> Hello? {
-    guard node.access.isOn, let machine = node.access.machine(of: call.requester.principal.name)
-    else { return nil }
+    guard node.access.isOn else { return nil }
     func refusal(_ why: String) -> Failure {
       node.logRefusedWorker(why)
       return Failure(.permissionDenied, .permissionDenied, why)
+    }
+    guard let machine = node.access.machine(of: call.requester.principal.name) else {
+      guard let name = Self.foreignHost(in: hello, of: call, on: node) else { return nil }
+      throw refusal(
+        "the host '\(name)' has a credential of its own: use that, or revoke 'worker-\(name)'")
     }
     let remedy = "create a new credential with 'clusterctl worker join-command'"
     guard machine.kind == .pool || machine.kind == .worker && hello.name == machine.name else {
@@ -58,6 +62,19 @@ final class MachineBinding {
     copies = copies.filter { now - $1.last < Self.retention }
     copies[machine.name] = (copies[machine.name]?.first ?? now, now, call.requester.origin)
     throw refusal("another machine is connected as '\(machine.name)': if this is a copy, \(remedy)")
+  }
+
+  /// Returns the host that a worker with a plain token claims to be, if `join-command` has given that host
+  /// its own credential. Tokens from release 0.6.0 name their host only in their principal.
+  private static func foreignHost(in hello: Hello, of call: NodeCall, on node: Node) -> String? {
+    let caller = call.requester.principal
+    guard !caller.rights.hasEverywhere(.admin), !caller.name.hasPrefix(BuiltInPrincipal.node(""))
+    else {
+      return nil
+    }
+    return [hello.name, hello.labels.first { $0.key == "host" }?.value ?? hello.host].first {
+      caller.name != "worker-" + $0 && node.access.grantedRights(of: "worker-" + $0).has(.worker)
+    }
   }
 
   func findings(of node: String, at now: Instant) -> [DiagnoseResponse] {

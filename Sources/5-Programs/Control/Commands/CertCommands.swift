@@ -6,12 +6,14 @@ internal import Units
 
 struct CertCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "cert", abstract: "Create, renew and show TLS certificates.",
+    commandName: "cert",
+    abstract: "Manage the cluster's certificate authority, and show certificates.",
     discussion: """
-      Each cluster has its own private certificate authority (CA). Nodes and clients use the \
-      CA's certificate to verify each other, and the CA's key signs new certificates.
+      A cluster has its own certificate authority (CA), and renews its certificates by itself. 'init' and \
+      'renew' are for a CA whose key you keep outside the cluster.
       """,
-    subcommands: [CertInit.self, CertRenew.self, CertShow.self], aliases: ["certs"])
+    subcommands: [CertShow.self, CertReplace.self, CertImport.self, CertInit.self, CertRenew.self],
+    aliases: ["certs"])
 }
 
 struct CertInit: AsyncParsableCommand {

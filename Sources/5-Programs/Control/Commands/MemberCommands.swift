@@ -10,7 +10,7 @@ struct MemberCommand: AsyncParsableCommand {
       would put the quorum at risk, or if another change is in progress.
       """,
     subcommands: [
-      MemberList.self, MemberJoin.self, MemberAdd.self, MemberReplace.self, MemberPromote.self,
+      MemberList.self, MemberJoin.self, MemberAdd.self, MemberPromote.self,
       MemberMove.self,
       MemberDrain.self, MemberRemove.self,
     ],
@@ -113,11 +113,10 @@ struct ChangeOptions: ParsableArguments {
 
 struct MemberAdd: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "add", abstract: "Add a node to the cluster.",
+    commandName: "add", abstract: "Announce a node before it joins, for example as a learner.",
     discussion: """
-      Reserves the name and the address, and waits for the node to join. Start the node at that \
-      address with an empty data directory and --join. It joins as a learner, which cannot \
-      vote, and becomes a voter once it has caught up.
+      Reserves the name and the address, and waits until the node has joined with 'member join-command'. Most \
+      nodes need only that command. With --learner, the node does not vote until you promote it.
 
       Examples:
         clusterctl member add n4 127.0.0.1:7604
@@ -161,68 +160,6 @@ struct MemberAdd: ClusterCommand {
       }
     }
     progress.end(status, cluster.output, name, since: start)
-  }
-}
-
-struct MemberReplace: ClusterCommand {
-  static let configuration = CommandConfiguration(
-    commandName: "replace", abstract: "Replace a permanently lost node with a new one.",
-    discussion: """
-      The new node joins as a learner, catches up, and replaces the old node in a single \
-      membership change. If the command is interrupted, run it again to continue. A node that has lost \
-      its disk can be replaced by a new node with the same name.
-
-      Examples:
-        clusterctl member replace n3 n4 --address 127.0.0.1:7604
-        clusterctl member replace '#3' n3 --address 127.0.0.1:7603 --no-wait
-      """)
-
-  @OptionGroup var global: GlobalOptions
-  @OptionGroup var change: ChangeOptions
-  @Argument(help: "The node to replace.") var old: String
-  @Argument(help: "The name of the new node, which must match its --name.") var new: String
-  @Option(
-    help: ArgumentHelp(
-      "The address of the new node, if it has not joined yet.", valueName: "host:port"))
-  var address: String?
-
-  func run(on cluster: Cluster) async throws {
-    let waitLimit = try change.waitLimit
-    let start = TimeText.now()
-    let before: ClusterStatus = try await cluster.read(
-      Methods.ClusterService.getStatus, GetStatusRequest())
-    let leaving = before.members.first { $0.name == old || MemberText.id($0.id) == old }
-    var request = ReplaceMemberRequest()
-    // Identify the old node by number, because the new node may have the same name.
-    request.member = leaving.map { MemberText.id($0.id) } ?? old
-    request.name = new
-    request.address = address ?? ""
-    request.validateOnly = change.dryRun
-    request.expectedConfigurationIndex = change.expect ?? 0
-    let answer: ReplaceMemberResponse = try await cluster.change(
-      Methods.ClusterService.replaceMember, request)
-    let displayName = leaving.map(MemberText.displayName) ?? old
-    if change.dryRun {
-      Terminal.print("\(new) would replace \(displayName)")
-      if leaving?.uptime != nil {
-        try? await RestartPlan(request.member, on: cluster).printInterruptions()
-      }
-      return
-    }
-    if change.noWait && answer.step != .done {
-      return Printer(format: cluster.output).object(answer, name: new) {
-        ["\(new) will replace \(displayName) as soon as it has joined and caught up"]
-      }
-    }
-    var progress = ChangeProgress(new, replaces: displayName)
-    let oldID = leaving?.id ?? 0
-    let status = try await progress.wait(
-      on: cluster, within: waitLimit, since: start, extends: change.wait == nil
-    ) { status in
-      !status.members.contains { $0.id == oldID && oldID != 0 }
-        && status.members.contains { $0.name == new && $0.voter && $0.role != .leaving }
-    }
-    progress.end(status, cluster.output, new, since: start)
   }
 }
 

@@ -5,14 +5,12 @@ internal import Units
 /// terminal, a line about the current step that is updated in place.
 struct ChangeProgress {
   private let name: String
-  private let replaces: String?
   private let asLearner: Bool
   private var shownSteps: [String] = []
   private var hasLine = false
 
-  init(_ name: String, replaces: String? = nil, asLearner: Bool = false) {
+  init(_ name: String, asLearner: Bool = false) {
     self.name = name
-    self.replaces = replaces
     self.asLearner = asLearner
   }
 
@@ -94,8 +92,7 @@ struct ChangeProgress {
     clear()
     guard let member = status.members.last(where: { $0.name == name }) else { return }
     Printer(format: format).object(member, name: name) {
-      var text = "\(MemberText.displayName(member)) is a \(asLearner ? "learner" : "voter")"
-      if let replaces { text += " and replaces \(replaces)" }
+      let text = "\(MemberText.displayName(member)) is a \(asLearner ? "learner" : "voter")"
       return [
         "\(text)   \(MemberText.voters(status))   \(TimeText.duration(TimeText.now() - start))"
       ]

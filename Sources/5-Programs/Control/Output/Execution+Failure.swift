@@ -9,6 +9,7 @@ extension Execution {
       case "REPORT_REJECTED": "the cluster rejected the handler's report"
       case "POISONED": "too many attempts in a row were lost or ran out of memory"
       case "ATTEMPT_LOST": "the attempt was lost, and the job does not retry lost attempts"
+      case "MAY_HAVE_RUN": "it may have run before the restore: requeue it if it has not"
       case "NO_REBOOT" where error.isEmpty: "the host did not come back from a reboot in time"
       case _ where error.isEmpty && (state == .failed || state == .timeout):
         endReason.lowercased().split(separator: "_").joined(separator: " ")

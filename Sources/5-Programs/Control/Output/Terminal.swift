@@ -82,7 +82,7 @@ package enum Terminal {
   package static var isInputTerminal: Bool { isatty(0) == 1 }
 
   /// Reads a line from the terminal.
-  static func ask(_ question: String, isSecret: Bool = false) -> String {
+  package static func ask(_ question: String, isSecret: Bool = false) -> String {
     // getpass(3) turns the echo off, and returns a buffer of its own.
     if isSecret { return unsafe getpass(question).map { unsafe String(cString: $0) } ?? "" }
     write(question, to: 2)

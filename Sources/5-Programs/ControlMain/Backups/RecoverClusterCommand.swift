@@ -1,5 +1,7 @@
 internal import ArgumentParser
+internal import Client
 internal import Control
+internal import GRPC
 internal import Messages
 internal import Recovery
 internal import Units
@@ -14,7 +16,8 @@ struct RecoverClusterCommand: AsyncParsableCommand {
       First stop the remaining nodes, and run the command with --inspect on each data \
       directory. Choose the directory whose LAST line shows the highest term. If the terms are equal, \
       choose the one with the highest entry. Recovery turns that node into a new single-node \
-      cluster that keeps its entire log. The other nodes then join it with empty data directories.
+      cluster that keeps its entire log. The other nodes then join it again. No jobs start until \
+      you run 'clusterctl release'. The command refuses if the old cluster can still form a majority.
 
       Examples:
         clusterctl recover --data /var/lib/carillon --inspect
@@ -57,6 +60,7 @@ struct RecoverClusterCommand: AsyncParsableCommand {
         Terminal.printError(line)
       }
     }
+    try await checkQuorumIsLost(report)
     let cluster = try confirmed(report)
     var line = ProgressLine("applying entries")
     let recovery = QuorumRecovery(
@@ -85,9 +89,35 @@ struct RecoverClusterCommand: AsyncParsableCommand {
         cluster works
         """,
         "start this node: clusterd --name \(newName) --listen \(newAddress) --data \(data)",
-        "add other nodes: clusterd --name … --listen … --data EMPTY --join \(newAddress)",
+        "add other nodes: clusterctl member join-command NAME",
+        "the cluster is on hold: nothing runs until 'clusterctl release', which has a --dry-run",
       ]
     }
+  }
+
+  /// Two clusters would each run every job.
+  private func checkQuorumIsLost(_ report: StoppedNodeReport) async throws(Problem) {
+    var running: [String] = []
+    for member in report.members where member.isVoter && !member.isSelf {
+      guard let address = Address(member.address),
+        await address.isNode(of: report.cluster.description)
+      else {
+        continue
+      }
+      running.append(member.name.isEmpty ? member.address : member.name)
+    }
+    let own =
+      report.out == nil && report.damaged == nil
+      ? report.members.count { $0.isSelf && $0.isVoter } : 0
+    guard !running.isEmpty, running.count + own > report.voters / 2 else { return }
+    let names = running.joined(separator: ", ")
+    throw Problem(
+      running.count > report.voters / 2
+        ? "a majority of the cluster is still running: \(names)"
+        : "this node and the running ones (\(names)) are a majority of the cluster",
+      hint:
+        "start this node instead, or stop the others if you really must recover; nothing was changed",
+      status: .failed)
   }
 
   /// Returns the ID of the cluster to abandon, as confirmed by the operator.

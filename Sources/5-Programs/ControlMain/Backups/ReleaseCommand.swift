@@ -5,16 +5,16 @@ internal import Units
 
 struct ReleaseCommand: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "release", abstract: "Let a restored cluster start running jobs.",
+    commandName: "release", abstract: "Let a restored or recovered cluster start running jobs.",
     discussion: """
       A restored cluster is on hold so that you can check it: schedules do not run, and \
       executions do not start. Before you release it, pause or delete anything that should not \
       run.
 
-      After the release, executions that were running at the time of the backup are retried as \
-      if their worker had been lost. Each schedule applies its catch-up policy to the runs that \
-      it has missed since the backup. The old cluster may already have started some of those runs, \
-      which the dry run lists. Use --lost-at to skip them.
+      The old cluster may have started runs after the backup, which the dry run lists. Such a run \
+      becomes a dead letter instead of starting, unless its job repeats lost attempts. Each schedule \
+      applies its catch-up policy to the runs that it has missed. Use --lost-at to skip those that \
+      the old cluster has run.
 
       Examples:
         clusterctl release --dry-run
@@ -37,11 +37,13 @@ struct ReleaseCommand: ClusterCommand {
       "When the old cluster stopped, such as 14:05 or 2h (ago). Runs scheduled until then are skipped.",
       valueName: "time"))
   var lostAt: String?
+  @Flag(help: "Start the runs that may already have happened, instead of making them dead letters.")
+  var repeatRuns = false
   @Flag(help: "Show the interrupted executions and the missed runs, without releasing the cluster.")
   var dryRun = false
 
   func run(on cluster: Cluster) async throws {
-    var request = ReleaseRequest(validateOnly: dryRun, rerunRunning: true)
+    var request = ReleaseRequest(validateOnly: dryRun, rerunRunning: true, repeatRuns: repeatRuns)
     if let runMissed { request.makeUp = try ChoiceText.read(runMissed, "catch-up policy") }
     request.lossTime = try lostAt.map { try MomentText.local(.past).read($0, "--lost-at").local }
     if !dryRun {
@@ -83,7 +85,9 @@ struct ReleaseCommand: ClusterCommand {
       table.add([job, "\(own.count)", own.prefix(3).map(\.id).joined(separator: " ")])
     }
     let title =
-      "These runs were waiting at the backup, may have happened, and run unless you cancel them:"
+      "These runs were waiting at the backup, and may have happened. "
+      + (repeatRuns
+        ? "They run unless you cancel them:" : "Those that are not repeatable become dead letters:")
     return (runs.isEmpty ? [] : ["", title] + table.lines)
       + (live.items.count < limit ? [] : ["More are waiting: see 'clusterctl execution list'."])
   }

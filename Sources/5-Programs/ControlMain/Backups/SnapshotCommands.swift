@@ -2,13 +2,17 @@ internal import ArgumentParser
 internal import Control
 internal import Messages
 internal import Recovery
+internal import Sealing
 internal import Units
 
 struct SnapshotCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "snapshot", abstract: "Save, inspect and restore backups.",
-    subcommands: [SnapshotSave.self, SnapshotInspect.self, SnapshotRestore.self],
-    aliases: ["snapshots", "backup"])
+    commandName: "backup", abstract: "Set up, take, inspect and restore backups.",
+    subcommands: [
+      BackupSetup.self, BackupCreate.self, SnapshotSave.self, SnapshotInspect.self,
+      SnapshotRestore.self,
+      BackupNewRecoveryKey.self,
+    ], aliases: ["backups", "snapshot", "snapshots"])
 }
 
 struct SnapshotSave: ClusterCommand {
@@ -23,9 +27,9 @@ struct SnapshotSave: ClusterCommand {
       exit status is 0.
 
       Examples:
-        clusterctl snapshot save monday.carillon
-        clusterctl snapshot save - | ssh vault 'cat > monday.carillon'
-        clusterctl snapshot save monday.carillon --endpoint 10.0.0.3:7600 \\
+        clusterctl backup save monday.carillon
+        clusterctl backup save - | ssh vault 'cat > monday.carillon'
+        clusterctl backup save monday.carillon --endpoint 10.0.0.3:7600 \\
           --rate 20MiB
       """)
 
@@ -113,8 +117,8 @@ struct SnapshotInspect: AsyncParsableCommand {
       reports where, and exits with status 65. It does not need a running cluster.
 
       Examples:
-        clusterctl snapshot inspect monday.carillon
-        clusterctl snapshot inspect monday.carillon -o json
+        clusterctl backup inspect monday.carillon
+        clusterctl backup inspect monday.carillon -o json
       """)
 
   @OptionGroup var global: GlobalOptions
@@ -147,13 +151,14 @@ struct SnapshotRestore: AsyncParsableCommand {
       Creates the data directory for the first node of a new cluster, after verifying every \
       checksum in the backup. The command does not need a running cluster.
 
-      Afterwards, start that node as usual, and let the other nodes join it with empty data \
-      directories. No jobs start until you run 'clusterctl release'.
+      With the recovery key, which a terminal asks for, the cluster keeps its CA and can read its \
+      secrets. Afterwards, start that node as usual, and add the others with 'member join-command'. \
+      No jobs start until you run 'clusterctl release'.
 
       Examples:
-        clusterctl snapshot restore monday.carillon --data /var/lib/carillon \\
+        clusterctl backup restore monday.carillon --data /var/lib/carillon \\
           --name n1 --address 10.0.0.1:7600
-        clusterctl snapshot restore monday.carillon --data n1 --name n1 \\
+        clusterctl backup restore monday.carillon --data n1 --name n1 \\
           --address 127.0.0.1:7601 --note 'fire in room 4'
       """)
 
@@ -172,7 +177,33 @@ struct SnapshotRestore: AsyncParsableCommand {
     name: .customLong("run"),
     help: "Let jobs start immediately, without waiting for 'clusterctl release'.")
   var runs = false
+  @Option(
+    help: ArgumentHelp("A file with the recovery key, or - for standard input.", valueName: "file"),
+    completion: .file())
+  var recoveryKeyFile: String?
   @OptionGroup var position: LogPositionOptions
+
+  private func readRecoveryKey() throws(Problem) -> RecoveryKey? {
+    var text = ""
+    if let path = recoveryKeyFile {
+      guard !path.hasPrefix("clr_") else {
+        throw Problem(
+          "--recovery-key-file needs a file", hint: "pipe the key to --recovery-key-file -",
+          status: .usage)
+      }
+      do {
+        text = String(
+          decoding: try TextFileDecoder.utf8(SmallFile.read(path, limit: 64 << 10)), as: UTF8.self)
+      } catch { throw Problem("cannot read \(path): \(error)", status: .usage) }
+    } else {
+      guard Terminal.isInputTerminal, Backups.hasKeys(file) else { return nil }
+      text = Terminal.ask("recovery key (leave it empty if it is lost): ", isSecret: true)
+      if text.isEmpty { return nil }
+    }
+    do { return try RecoveryKey(saved: text) } catch {
+      throw Problem(error.description, status: .usage)
+    }
+  }
 
   func run() async throws {
     try position.check(address)
@@ -183,9 +214,10 @@ struct SnapshotRestore: AsyncParsableCommand {
         hint: "save the backup to a file first; for a file named '-', use ./-", status: .usage)
     }
     var line = ProgressLine("restoring")
-    let restoration = BackupRestore(
+    var restoration = BackupRestore(
       backup: file, directory: data, name: name, address: address, index: position.logIndex,
       note: position.note ?? "", holds: !runs)
+    restoration.recoveryKey = try readRecoveryKey()
     let outcome = try offline { () throws(RecoveryFailure) in
       try restoration.run(at: TimeText.now()) { done, all in line.show(done, of: all) }
     }
@@ -197,24 +229,26 @@ struct SnapshotRestore: AsyncParsableCommand {
       [
         "restored into \(data): \(BackupText.position(outcome.report)), from cluster "
           + "\(outcome.report.cluster)",
+        "the backup was taken at \(outcome.report.taken), and all later changes are lost",
         ContinuationText.line(continuation, name),
         "start this node: clusterd --name \(name) --listen \(address) --data \(data)",
-        "add other nodes: clusterd --name … --listen … --data EMPTY --join \(address)",
+        "add other nodes: clusterctl member join-command NAME",
       ]
-        + BackupText.keyLines(outcome.report)
+        + (restoration.recoveryKey == nil
+          ? BackupText.keyLines(outcome.report, isMissing: true) : [])
         + (runs
           ? []
           : [
             """
-            the cluster is on hold: no schedules or executions run until you run 'clusterctl \
-            release'
+            the cluster is on hold: nothing runs until 'clusterctl release', whose --dry-run lists the \
+            scheduled runs since the backup
             """
           ])
     }
   }
 }
 
-/// The options of `snapshot restore` and `recover` that determine where the new log starts.
+/// The options of `backup restore` and `recover` that determine where the new log starts.
 struct LogPositionOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp(
@@ -265,13 +299,18 @@ enum BackupText {
     "entry \(NumberText.grouped(report.index.rawValue)) of term \(report.term)"
   }
 
-  static func keyLines(_ report: BackupReport) -> [String] {
-    report.secretKeys.map {
-      """
-      the secrets in this backup need key \($0) in each node's --key-file; backups do not \
-      contain keys
-      """
+  /// - Parameter isMissing: whether the backup has been restored without its keys.
+  static func keyLines(_ report: BackupReport, isMissing: Bool = false) -> [String] {
+    guard let key = RecoveryKey.publicKey(of: report.sealedKeys) else {
+      return report.secretKeys.map {
+        "this backup contains no keys, so its secrets need key \($0) in --key-file"
+      }
     }
+    return [
+      isMissing
+        ? "without the recovery key, the secrets cannot be read, and all workers must join again"
+        : "the cluster's keys open with the recovery key whose public half is \(key.prefix(16))…"
+    ]
   }
 
   static func lines(_ report: BackupReport, wide: Bool) -> [String] {
@@ -341,6 +380,7 @@ enum BackupText {
               Member("voter", .bool($0.isVoter)),
             ])
           })),
+      Member("hasKeys", .bool(!report.sealedKeys.isEmpty)),
       Member("secretKeys", .array(report.secretKeys.map { .string($0) })),
       Member("totals", .object(report.totals.map { Member($0.name, number($0.count)) })),
       Member(

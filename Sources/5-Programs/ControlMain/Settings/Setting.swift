@@ -90,7 +90,7 @@ struct Setting {
     "retention.cancelled.age": "same as failed", "retention.keep_last": "auto",
     "events_must_be_declared": "false", "no_default_masking": "false", "confine_roles": "false",
     "log_bucket.region": "us-east-1", "log_bucket.move_after": "1h",
-    "log_bucket.delete_inherited": "false",
+    "log_bucket.delete_inherited": "false", "backups.region": "us-east-1", "backups.keep": "14",
   ]
 
   private static let meanings: [String: String] = {
@@ -128,6 +128,11 @@ struct Setting {
       "log_bucket.secret": "secret that holds KEY_ID:SECRET_KEY",
       "log_bucket.move_after": "time until a finished log moves",
       "log_bucket.delete_inherited": "also delete objects from before a restore",
+      "backups.destination": "directory or S3 bucket for daily backups",
+      "backups.region": "region of the backups' bucket",
+      "backups.secret": "secret that holds KEY_ID:SECRET_KEY",
+      "backups.keep": "number of backups kept at the destination",
+      "backups.recovery_public_key": "public half of the recovery key",
       "audit_age": "how long audit events are kept",
     ]
     for outcome in ["completed", "failed", "cancelled"] {

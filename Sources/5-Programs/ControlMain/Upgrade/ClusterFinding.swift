@@ -1,5 +1,7 @@
 internal import Control
+internal import GRPC
 internal import Messages
+internal import Sandbox
 internal import StateMachine
 internal import Units
 
@@ -15,7 +17,8 @@ struct ClusterFinding: Hashable {
   /// To report something else about the cluster, add a function to this list.
   static func all(of input: UpgradeInput) -> [ClusterFinding] {
     let rules: [(UpgradeInput) -> ClusterFinding?] = [
-      oldNodes, oldWorkers, unreadModules, django, sshHosts, idempotencyKeys, deadLetters,
+      openCluster, closedCluster, exposedKeys, oldNodes, oldWorkers, unreadModules, django,
+      sshHosts, idempotencyKeys, deadLetters,
       fieldsWithoutEffect,
     ]
     return rules.compactMap { $0(input) } + ChangedDefault.findings(input)
@@ -24,6 +27,47 @@ struct ClusterFinding: Hashable {
 
 extension ClusterFinding {
   private static let refusedReleases = ["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"]
+
+  private static func openCluster(_ input: UpgradeInput) -> ClusterFinding? {
+    guard let access = input.access, !access.enabled, !input.staysOpen else { return nil }
+    let plain = input.members.contains {
+      $0.transport != .tls && Address($0.address)?.isLoopback != true
+    }
+    return ClusterFinding(
+      code: "OPEN_CLUSTER", needsAction: true,
+      text: """
+        The upgrade will enable access control. \(plain ? "First move the nodes to TLS. " : "")Give every worker \
+        and program a token, and run 'clusterctl access enable'. A running cluster lists the callers of the last \
+        hour that have none. To keep the cluster open, set CARILLON_INSECURE=true, for the nodes and here.
+        """,
+      subjects: access.workers.map { "worker \($0.worker)" }
+        + access.callers.map { "\($0.peer) (\($0.methods.prefix(3).joined(separator: " ")))" })
+  }
+
+  private static func closedCluster(_ input: UpgradeInput) -> ClusterFinding? {
+    guard let access = input.access, access.enabled || !input.staysOpen else { return nil }
+    return ClusterFinding(
+      code: "CREDENTIALS", needsAction: false,
+      text: """
+        Metrics will need a token beyond loopback, and viewers will get *** for values that look like passwords. \
+        After the upgrade, run 'clusterctl doctor', which asks for the CA's key and for a recovery key.
+        """)
+  }
+
+  private static func exposedKeys(_ input: UpgradeInput) -> ClusterFinding? {
+    let exposed = input.workers.filter { worker in
+      !worker.isolation.isEmpty
+        && !worker.isolation.contains { $0.hasPrefix(SupervisorReport.hiddenFiles) }
+        && worker.creator.hasPrefix("node:")
+    }
+    guard !exposed.isEmpty, !input.staysOpen else { return nil }
+    return ClusterFinding(
+      code: "EXPOSED_KEYS", needsAction: true,
+      text: """
+        A node that cannot hide its keys from its jobs will run none. Allow it user namespaces, run its \
+        jobs as other users with --worker-users, or accept the risk with --worker-isolation none.
+        """, subjects: exposed.map(\.name).sorted())
+  }
 
   private static func oldNodes(_ input: UpgradeInput) -> ClusterFinding? {
     let old = input.members.filter { refusedReleases.contains($0.version) }

@@ -14,6 +14,14 @@ extension UpgradeInput {
       origin: "cluster \(status.cluster)", machineVersion: UInt32(clamping: status.machineVersion),
       members: status.members)
     try await input.fill(from: .cluster(cluster))
+    // Only an admin can read the report, and everybody is one in an open cluster.
+    let caller: WhoAmIResponse? = try? await cluster.read(
+      Methods.AccessService.whoAmI, WhoAmIRequest())
+    input.access = caller.map { AccessReport(enabled: $0.accessEnabled) }
+    if caller?.accessEnabled == false {
+      input.access = try await cluster.read(
+        Methods.AccessService.getAccessReport, GetAccessReportRequest())
+    }
     return input
   }
 
@@ -35,6 +43,7 @@ extension UpgradeInput {
       origin: "the backup \(path), taken at \(report.taken)", machineVersion: report.machineVersion,
       members: [ClusterMember(name: report.nodeName, version: report.software)])
     try await input.fill(from: .state(machine))
+    input.access = AccessReport(enabled: machine.access.isOn)
     guard !input.isUpgraded else { return input }
     input.storedMigration = machine.jobMigration
     // The list omits the jobs of a disabled module.
@@ -62,6 +71,7 @@ extension UpgradeInput {
     let kept = listed.items.filter { !$0.hasWarning(.jobDeleted) }
     jobs = Dictionary(kept.map { ($0.name, $0) }) { $1 }
     guard !isUpgraded else { return }
+    staysOpen = Terminal.variable("CARILLON_INSECURE") == "true"
     let allSchedules = try await Listing<Schedule>(limit: .max) { size, token in
       let page: ListSchedulesResponse = try await reader.read(
         Methods.ScheduleService.listSchedules, .listSchedules,

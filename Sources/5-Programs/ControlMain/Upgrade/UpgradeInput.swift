@@ -17,6 +17,10 @@ struct UpgradeInput {
   var workers: [Messages.Worker] = []
   var settings = Settings()
   var hasSSHHosts = false
+  /// The state of access control, and the callers that it would refuse. Nil if it is unknown.
+  var access: AccessReport?
+  /// Whether the operator has decided to keep the cluster open.
+  var staysOpen = false
   /// The migration as a loaded state prepares it, which also knows the jobs that the API hides.
   var storedMigration: JobMigration?
 

@@ -220,7 +220,7 @@ extension Simulation {
   /// The name of the next machine.
   private var newcomerName: String { "node\(nodes.count + 1)" }
 
-  /// Replaces a member as `clusterctl member replace` does: the new node is announced and then
+  /// Replaces a member as `ReplaceMember` does: the new node is announced and then
   /// starts.
   func replaceMember() {
     guard !changeIsUnderWay, isSound, nodes.count < Simulation.maxMachines, let leader,

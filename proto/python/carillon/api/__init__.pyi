@@ -569,9 +569,23 @@ class EnrolRequest(_Message):
 class EnrolResponse(_Message):
     certificate: _b.str
     machine: _api.Machine
+    authority: _b.str
     def __init__(_self, *,
         certificate: _b.str | None = ...,
         machine: _api.Machine | _b.dict[_b.str, _t.Any] | None = ...,
+        authority: _b.str | None = ...,
+    ) -> None: ...
+class ReplaceAuthorityRequest(_Message):
+    private_key: _b.str
+    def __init__(_self, *,
+        private_key: _b.str | None = ...,
+    ) -> None: ...
+class ReplaceAuthorityResponse(_Message):
+    authority: _b.str
+    pending_nodes: _containers.RepeatedScalarFieldContainer[_b.str]
+    def __init__(_self, *,
+        authority: _b.str | None = ...,
+        pending_nodes: _t.Iterable[_b.str] | None = ...,
     ) -> None: ...
 class CreateTokenRequest(_Message):
     token: _api.Token
@@ -4089,6 +4103,7 @@ class ClusterMember(_Message):
     impairment: _b.int
     sync_duration: _duration.Duration
     remaining: _duration.Duration
+    insecure: _b.bool
     def __init__(_self, *,
         name: _b.str | None = ...,
         id: _b.int | None = ...,
@@ -4127,6 +4142,7 @@ class ClusterMember(_Message):
         impairment: _b.int | _b.str | None = ...,
         sync_duration: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
         remaining: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        insecure: _b.bool | None = ...,
     ) -> None: ...
 class CertificateTerm(_Message):
     Use: _Enum
@@ -4417,11 +4433,13 @@ class ReleaseRequest(_Message):
     make_up: _b.int
     rerun_running: _b.bool
     loss_time: _timestamp.Timestamp
+    repeat_runs: _b.bool
     def __init__(_self, *,
         validate_only: _b.bool | None = ...,
         make_up: _b.int | _b.str | None = ...,
         rerun_running: _b.bool | None = ...,
         loss_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        repeat_runs: _b.bool | None = ...,
     ) -> None: ...
 class ReleaseResponse(_Message):
     class PossibleRuns(_Message):
@@ -6032,6 +6050,131 @@ class ApplyJobsResponse(_Message):
         items: _t.Iterable[_api.ApplyJobsResponse.Item | _b.dict[_b.str, _t.Any]] | None = ...,
     ) -> None: ...
 
+# carillon/v1/settings.proto
+class Settings(_Message):
+    version: _b.int
+    update_time: _timestamp.Timestamp
+    author: _b.str
+    payload_bytes: _b.int
+    result_bytes: _b.int
+    event_bytes: _b.int
+    idempotency_keys: _b.int
+    idempotency_age: _duration.Duration
+    queue_depth: _b.int
+    log_bytes_per_attempt: _b.int
+    flow_depth: _b.int
+    flow_width: _b.int
+    chain_depth: _b.int
+    chain_budget: _b.int
+    sessions: _b.int
+    schedules: _b.int
+    consumers: _b.int
+    session_ttl: _duration.Duration
+    kill_grace: _duration.Duration
+    lateness: _duration.Duration
+    catch_up_window: _duration.Duration
+    retention: _api.Retention
+    event_retention: _api.Retention.Rule
+    jobs: _b.int
+    audit_age: _duration.Duration
+    redaction_rules: _containers.RepeatedScalarFieldContainer[_b.str]
+    events_must_be_declared: _b.bool
+    warnings: _containers.RepeatedScalarFieldContainer[_b.str]
+    no_default_masking: _b.bool
+    confine_roles: _b.bool
+    scheduled_dead_letters: _b.int
+    log_bucket: _api.LogBucket
+    backups: _api.BackupSettings
+    def __init__(_self, *,
+        version: _b.int | None = ...,
+        update_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        author: _b.str | None = ...,
+        payload_bytes: _b.int | None = ...,
+        result_bytes: _b.int | None = ...,
+        event_bytes: _b.int | None = ...,
+        idempotency_keys: _b.int | None = ...,
+        idempotency_age: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        queue_depth: _b.int | None = ...,
+        log_bytes_per_attempt: _b.int | None = ...,
+        flow_depth: _b.int | None = ...,
+        flow_width: _b.int | None = ...,
+        chain_depth: _b.int | None = ...,
+        chain_budget: _b.int | None = ...,
+        sessions: _b.int | None = ...,
+        schedules: _b.int | None = ...,
+        consumers: _b.int | None = ...,
+        session_ttl: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        kill_grace: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        lateness: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        catch_up_window: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        retention: _api.Retention | _b.dict[_b.str, _t.Any] | None = ...,
+        event_retention: _api.Retention.Rule | _b.dict[_b.str, _t.Any] | None = ...,
+        jobs: _b.int | None = ...,
+        audit_age: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        redaction_rules: _t.Iterable[_b.str] | None = ...,
+        events_must_be_declared: _b.bool | None = ...,
+        warnings: _t.Iterable[_b.str] | None = ...,
+        no_default_masking: _b.bool | None = ...,
+        confine_roles: _b.bool | None = ...,
+        scheduled_dead_letters: _b.int | None = ...,
+        log_bucket: _api.LogBucket | _b.dict[_b.str, _t.Any] | None = ...,
+        backups: _api.BackupSettings | _b.dict[_b.str, _t.Any] | None = ...,
+    ) -> None: ...
+class BackupSettings(_Message):
+    destination: _b.str
+    region: _b.str
+    secret: _b.str
+    keep: _b.int
+    recovery_public_key: _b.str
+    def __init__(_self, *,
+        destination: _b.str | None = ...,
+        region: _b.str | None = ...,
+        secret: _b.str | None = ...,
+        keep: _b.int | None = ...,
+        recovery_public_key: _b.str | None = ...,
+    ) -> None: ...
+class LogBucket(_Message):
+    url: _b.str
+    region: _b.str
+    secret: _b.str
+    move_after: _duration.Duration
+    delete_inherited: _b.bool
+    def __init__(_self, *,
+        url: _b.str | None = ...,
+        region: _b.str | None = ...,
+        secret: _b.str | None = ...,
+        move_after: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        delete_inherited: _b.bool | None = ...,
+    ) -> None: ...
+class GetSettingsRequest(_Message):
+    def __init__(_self
+    ) -> None: ...
+class UpdateSettingsRequest(_Message):
+    settings: _api.Settings
+    update_mask: _field_mask.FieldMask
+    expected_version: _b.int
+    validate_only: _b.bool
+    def __init__(_self, *,
+        settings: _api.Settings | _b.dict[_b.str, _t.Any] | None = ...,
+        update_mask: _field_mask.FieldMask | _b.dict[_b.str, _t.Any] | None = ...,
+        expected_version: _b.int | None = ...,
+        validate_only: _b.bool | None = ...,
+    ) -> None: ...
+class ListSettingsHistoryRequest(_Message):
+    page_size: _b.int
+    page_token: _b.str
+    def __init__(_self, *,
+        page_size: _b.int | None = ...,
+        page_token: _b.str | None = ...,
+    ) -> None: ...
+class ListSettingsHistoryResponse(_Message):
+    settings: _containers.RepeatedCompositeFieldContainer[_api.Settings]
+    next_page_token: _b.str
+    def __init__(_self, *,
+        settings: _t.Iterable[_api.Settings | _b.dict[_b.str, _t.Any]] | None = ...,
+        next_page_token: _b.str | None = ...,
+    ) -> None: ...
+
 # carillon/v1/maintenance.proto
 class SaveSnapshotRequest(_Message):
     rate: _b.int
@@ -6095,6 +6238,20 @@ class SaveSnapshotResponse(_Message):
     def __init__(_self, *,
         header: _api.SaveSnapshotResponse.Header | _b.dict[_b.str, _t.Any] | None = ...,
         chunk: _api.SaveSnapshotResponse.Chunk | _b.dict[_b.str, _t.Any] | None = ...,
+    ) -> None: ...
+class CreateBackupRequest(_Message):
+    settings: _api.BackupSettings
+    def __init__(_self, *,
+        settings: _api.BackupSettings | _b.dict[_b.str, _t.Any] | None = ...,
+    ) -> None: ...
+class CreateBackupResponse(_Message):
+    location: _b.str
+    node: _b.str
+    size: _b.int
+    def __init__(_self, *,
+        location: _b.str | None = ...,
+        node: _b.str | None = ...,
+        size: _b.int | None = ...,
     ) -> None: ...
 class DiagnoseRequest(_Message):
     node: _b.str
@@ -7066,116 +7223,6 @@ class ResolveSecretsResponse(_Message):
         values: _t.Iterable[_api.ResolveSecretsResponse.Value | _b.dict[_b.str, _t.Any]] | None = ...,
     ) -> None: ...
 
-# carillon/v1/settings.proto
-class Settings(_Message):
-    version: _b.int
-    update_time: _timestamp.Timestamp
-    author: _b.str
-    payload_bytes: _b.int
-    result_bytes: _b.int
-    event_bytes: _b.int
-    idempotency_keys: _b.int
-    idempotency_age: _duration.Duration
-    queue_depth: _b.int
-    log_bytes_per_attempt: _b.int
-    flow_depth: _b.int
-    flow_width: _b.int
-    chain_depth: _b.int
-    chain_budget: _b.int
-    sessions: _b.int
-    schedules: _b.int
-    consumers: _b.int
-    session_ttl: _duration.Duration
-    kill_grace: _duration.Duration
-    lateness: _duration.Duration
-    catch_up_window: _duration.Duration
-    retention: _api.Retention
-    event_retention: _api.Retention.Rule
-    jobs: _b.int
-    audit_age: _duration.Duration
-    redaction_rules: _containers.RepeatedScalarFieldContainer[_b.str]
-    events_must_be_declared: _b.bool
-    warnings: _containers.RepeatedScalarFieldContainer[_b.str]
-    no_default_masking: _b.bool
-    confine_roles: _b.bool
-    scheduled_dead_letters: _b.int
-    log_bucket: _api.LogBucket
-    def __init__(_self, *,
-        version: _b.int | None = ...,
-        update_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
-        author: _b.str | None = ...,
-        payload_bytes: _b.int | None = ...,
-        result_bytes: _b.int | None = ...,
-        event_bytes: _b.int | None = ...,
-        idempotency_keys: _b.int | None = ...,
-        idempotency_age: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
-        queue_depth: _b.int | None = ...,
-        log_bytes_per_attempt: _b.int | None = ...,
-        flow_depth: _b.int | None = ...,
-        flow_width: _b.int | None = ...,
-        chain_depth: _b.int | None = ...,
-        chain_budget: _b.int | None = ...,
-        sessions: _b.int | None = ...,
-        schedules: _b.int | None = ...,
-        consumers: _b.int | None = ...,
-        session_ttl: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
-        kill_grace: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
-        lateness: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
-        catch_up_window: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
-        retention: _api.Retention | _b.dict[_b.str, _t.Any] | None = ...,
-        event_retention: _api.Retention.Rule | _b.dict[_b.str, _t.Any] | None = ...,
-        jobs: _b.int | None = ...,
-        audit_age: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
-        redaction_rules: _t.Iterable[_b.str] | None = ...,
-        events_must_be_declared: _b.bool | None = ...,
-        warnings: _t.Iterable[_b.str] | None = ...,
-        no_default_masking: _b.bool | None = ...,
-        confine_roles: _b.bool | None = ...,
-        scheduled_dead_letters: _b.int | None = ...,
-        log_bucket: _api.LogBucket | _b.dict[_b.str, _t.Any] | None = ...,
-    ) -> None: ...
-class LogBucket(_Message):
-    url: _b.str
-    region: _b.str
-    secret: _b.str
-    move_after: _duration.Duration
-    delete_inherited: _b.bool
-    def __init__(_self, *,
-        url: _b.str | None = ...,
-        region: _b.str | None = ...,
-        secret: _b.str | None = ...,
-        move_after: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
-        delete_inherited: _b.bool | None = ...,
-    ) -> None: ...
-class GetSettingsRequest(_Message):
-    def __init__(_self
-    ) -> None: ...
-class UpdateSettingsRequest(_Message):
-    settings: _api.Settings
-    update_mask: _field_mask.FieldMask
-    expected_version: _b.int
-    validate_only: _b.bool
-    def __init__(_self, *,
-        settings: _api.Settings | _b.dict[_b.str, _t.Any] | None = ...,
-        update_mask: _field_mask.FieldMask | _b.dict[_b.str, _t.Any] | None = ...,
-        expected_version: _b.int | None = ...,
-        validate_only: _b.bool | None = ...,
-    ) -> None: ...
-class ListSettingsHistoryRequest(_Message):
-    page_size: _b.int
-    page_token: _b.str
-    def __init__(_self, *,
-        page_size: _b.int | None = ...,
-        page_token: _b.str | None = ...,
-    ) -> None: ...
-class ListSettingsHistoryResponse(_Message):
-    settings: _containers.RepeatedCompositeFieldContainer[_api.Settings]
-    next_page_token: _b.str
-    def __init__(_self, *,
-        settings: _t.Iterable[_api.Settings | _b.dict[_b.str, _t.Any]] | None = ...,
-        next_page_token: _b.str | None = ...,
-    ) -> None: ...
-
 # google/rpc/error_details.proto
 class ErrorInfo(_Message):
     reason: _b.str
@@ -7267,6 +7314,7 @@ class Status(_Message):
 class AccessService:
     CreateToken: _Method[CreateTokenRequest, CreateTokenResponse]
     Enrol: _Method[EnrolRequest, EnrolResponse]
+    ReplaceAuthority: _Method[ReplaceAuthorityRequest, ReplaceAuthorityResponse]
     ListTokens: _Method[ListTokensRequest, ListTokensResponse]
     RotateToken: _Method[RotateTokenRequest, CreateTokenResponse]
     RevokeToken: _Method[RevokeTokenRequest, _empty.Empty]
@@ -7457,7 +7505,13 @@ class JobService:
     GetJobVersion: _Method[GetJobVersionRequest, JobRevision]
     RollbackJob: _Method[RollbackJobRequest, Job]
 
+class SettingsService:
+    GetSettings: _Method[GetSettingsRequest, Settings]
+    UpdateSettings: _Method[UpdateSettingsRequest, Settings]
+    ListSettingsHistory: _Method[ListSettingsHistoryRequest, ListSettingsHistoryResponse]
+
 class MaintenanceService:
+    CreateBackup: _Method[CreateBackupRequest, CreateBackupResponse]
     SetLogLevel: _Method[SetLogLevelRequest, _empty.Empty]
     Compact: _Method[CompactRequest, CompactResponse]
 
@@ -7499,8 +7553,3 @@ class SecretService:
     GetSecretKeys: _Method[GetSecretKeysRequest, SecretKeys]
     RotateSecretKey: _Method[RotateSecretKeyRequest, RotateSecretKeyResponse]
     ResolveSecrets: _Method[ResolveSecretsRequest, ResolveSecretsResponse]
-
-class SettingsService:
-    GetSettings: _Method[GetSettingsRequest, Settings]
-    UpdateSettings: _Method[UpdateSettingsRequest, Settings]
-    ListSettingsHistory: _Method[ListSettingsHistoryRequest, ListSettingsHistoryResponse]

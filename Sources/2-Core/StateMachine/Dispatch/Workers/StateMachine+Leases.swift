@@ -18,6 +18,7 @@ extension StateMachine {
     for pair in command.pairs {
       guard entry.room > StateMachine.margin else { break }
       guard let (slot, sessionIndex) = find(pair) else { continue }
+      if restore.doubt != nil, failIfInDoubt(slot, &output) { continue }
       if !hosts.added.all.isEmpty, postponeReboot(slot, at: sessionIndex, &output) { continue }
       grant(slot, sessionIndex, &output)
     }

@@ -191,7 +191,8 @@ extension StateMachine {
     }
     // A retention step that is in progress has measured ages against the wrong time.
     if ledger.isOpen { ledger.advanceRevision() }
-    if restore.missedEnd > time {
+    if max(restore.missedEnd, restore.doubt?.upperBound ?? .epoch) > time {
+      restore.doubt = restore.doubt.map { min($0.lowerBound, time)...min($0.upperBound, time) }
       restore.choiceEnd = min(restore.choiceEnd, time)
       restore.lossEnd = min(restore.lossEnd, time)
       restore.write(&output)

@@ -1,4 +1,4 @@
-import Messages
+public import Messages
 public import Units
 
 /// The settings and limits that apply uses. They are replicated, and never come from a node's
@@ -55,6 +55,7 @@ public struct MachineSettings: Hashable, Sendable {
   var noDefaultMasking: UInt64 = 0
   var redactionRules: [String] = []
   var logBucket = LogBucket()
+  public internal(set) var backups = BackupSettings()
   /// 1 if narrowed roles are denied access to the events and queues of other modules.
   var confineRoles: UInt64 = 0
   /// The maximum nesting depth of children, and the maximum number of members of one parent.
@@ -150,8 +151,11 @@ public struct MachineSettings: Hashable, Sendable {
     record.number(number)
     record.time(updated)
     record.text(author)
-    if !redactionRules.isEmpty || logBucket != LogBucket() { record.texts(redactionRules) }
-    if logBucket != LogBucket() { record.blob(logBucket.encoded()) }
+    let hasBackups = backups != BackupSettings()
+    let hasBucket = hasBackups || logBucket != LogBucket()
+    if !redactionRules.isEmpty || hasBucket { record.texts(redactionRules) }
+    if hasBucket { record.blob(logBucket.encoded()) }
+    if hasBackups { record.blob(backups.encoded()) }
     return record.bytes
   }
 
@@ -168,6 +172,9 @@ public struct MachineSettings: Hashable, Sendable {
     author = record.text()
     if !record.isAtEnd { redactionRules = record.texts() }
     if !record.isAtEnd { logBucket = (try? LogBucket(decoding: record.blob())) ?? LogBucket() }
+    if !record.isAtEnd {
+      backups = (try? BackupSettings(decoding: record.blob())) ?? BackupSettings()
+    }
     if record.isDamaged { return nil }
   }
 

@@ -14,6 +14,10 @@ public struct RestoreRecord: Hashable, Sendable {
   /// The lost cluster has run the times before this one. The epoch if no loss time was given.
   var lossEnd = Instant.epoch
 
+  /// The time from the backup until the lost cluster has certainly stopped. It may have started the runs that
+  /// were due by then. Nil if they are repeated.
+  var doubt: ClosedRange<Instant>?
+
   /// Runs scheduled before this time never count as merely late.
   public var missedEnd: Instant { max(choiceEnd, lossEnd) }
 
@@ -32,7 +36,8 @@ public struct RestoreRecord: Hashable, Sendable {
     record.numbers(running.map(\.rawValue))
     record.time(choiceEnd)
     record.byte(choice.rawValue)
-    if lossEnd != .epoch { record.time(lossEnd) }
+    if lossEnd != .epoch || doubt != nil { record.time(lossEnd) }
+    if let doubt { for bound in [doubt.lowerBound, doubt.upperBound] { record.time(bound) } }
     output.put(Keys.key(.restore), record.bytes)
   }
 
@@ -43,6 +48,10 @@ public struct RestoreRecord: Hashable, Sendable {
     choiceEnd = record.time()
     choice = record.value()
     if !record.isAtEnd { lossEnd = record.time() }
+    if !record.isAtEnd {
+      let start = record.time()
+      doubt = start...max(start, record.time())
+    }
     return !record.isDamaged
   }
 }

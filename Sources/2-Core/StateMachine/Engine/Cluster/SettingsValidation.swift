@@ -1,4 +1,4 @@
-import Messages
+public import Messages
 import Units
 
 /// Reads and validates settings. A value that is 0 or absent means the default.
@@ -24,6 +24,11 @@ enum SettingsValidation {
       _ = try Bounds.check(
         span: new.logBucket.moveAfter, "settings.log_bucket.move_after", .hours(87_840))
     }
+    if version.follows(.backups) {
+      if mask.isEmpty, let backups = message.backups { new.backups = backups }
+      others.removeAll { copy($0, of: message.backups ?? BackupSettings(), to: &new.backups) }
+      try check(new.backups)
+    }
     try check(mask: others, names: wanted)
     if mask.isEmpty || mask.contains("redaction_rules") {
       try MaskingCheck.check(rules: message.redactionRules, "settings.redaction_rules")
@@ -45,6 +50,31 @@ enum SettingsValidation {
     default: return false
     }
     return true
+  }
+
+  private static func copy(
+    _ path: String, of given: BackupSettings, to backups: inout BackupSettings
+  ) -> Bool {
+    switch path {
+    case "backups": backups = given
+    case "backups.destination": backups.destination = given.destination
+    case "backups.region": backups.region = given.region
+    case "backups.secret": backups.secret = given.secret
+    case "backups.keep": backups.keep = given.keep
+    case "backups.recovery_public_key": backups.recoveryPublicKey = given.recoveryPublicKey
+    default: return false
+    }
+    return true
+  }
+
+  private static func check(_ backups: BackupSettings) throws(Refusal) {
+    try Bounds.check(text: backups.destination, "settings.backups.destination")
+    try Bounds.check(text: backups.secret, "settings.backups.secret")
+    guard backups.keep <= 1_000 else {
+      throw .outOfRange(
+        "settings.backups.keep", value: Int64(backups.keep), minimum: 1, maximum: 1_000)
+    }
+    if backups.isBucket, backups.secret.isEmpty { throw .required("settings.backups.secret") }
   }
 
   static func check(mask: [String], names wanted: [Value]) throws(Refusal) {
@@ -162,4 +192,8 @@ enum SettingsValidation {
   private static func milliseconds(_ duration: TimeSpan?) -> UInt64 {
     UInt64(max(0, duration?.milliseconds ?? 0))
   }
+}
+
+extension BackupSettings {
+  public var isBucket: Bool { !destination.isEmpty && destination.utf8.first != UInt8(ascii: "/") }
 }

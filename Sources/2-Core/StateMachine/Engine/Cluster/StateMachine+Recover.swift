@@ -21,7 +21,9 @@ extension StateMachine {
     for member in members where member.node != command.member.node {
       output.delete(Keys.key(.member, member.node.rawValue))
     }
-    members = [command.member]
+    let lost = exchange(&members, with: [command.member])
+    // A lost machine must not be able to join the new cluster.
+    for member in lost { revokeKey(of: member, &output) }
     inheritLogBuckets(after: command.cause, &output)
     if command.holds { heldSince = time }
     if command.holds, version.follows(.releaseOptions) {
@@ -82,8 +84,33 @@ extension StateMachine {
       restore.lossEnd = min(loss + .microseconds(1), time)
       restore.write(&output)
     }
+    if version.follows(.backups) {
+      restore.doubt =
+        request.repeatRuns ? nil : since...max(since, min(request.lossTime ?? time, time))
+      restore.write(&output)
+    }
     endHold(since: since, command, &output)
     return .success(output.wantsAnswers ? response.encoded() : [])
+  }
+
+  /// Turns an execution that is about to start into a dead letter if the lost cluster may have run it, and
+  /// nobody has said that it can be repeated. Deciding this late also covers the later steps of a flow.
+  mutating func failIfInDoubt(_ slot: Int32, _ output: inout ApplyOutput) -> Bool {
+    guard let doubt = restore.doubt else { return false }
+    var top = slot
+    while let parent = executions[top].options.flow.flatMap({ executions.slot(of: $0.parent) }) {
+      top = parent
+    }
+    let run = executions[top]
+    // A catch-up policy for the release is a request to start the missed runs.
+    let isMissedRun =
+      run.schedule != .none && run.role.isRegular && run.requeuedFrom == .none
+      && restore.choiceEnd <= doubt.lowerBound
+    guard run.created <= doubt.lowerBound || isMissedRun, run.due <= doubt.upperBound,
+      rules(of: slot).failsOnLost
+    else { return false }
+    if entry.room > 1_024 { finish(slot, .failed, reason: "MAY_HAVE_RUN", &output) }
+    return true
   }
 
   mutating func endHold(since: Instant, _ command: Invocation, _ output: inout ApplyOutput) {

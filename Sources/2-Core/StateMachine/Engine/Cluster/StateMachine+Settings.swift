@@ -18,8 +18,12 @@ extension StateMachine {
     if request.validateOnly {
       return answer(output) { Rendering.settings(new, at: version).encoded() }
     }
-    // A job that had the bucket's credentials could read the logs of all other jobs.
-    if let key = secretToReserve(new.logBucket.secret), key != settings.logBucket.secret {
+    // A job that had a bucket's credentials could read the logs or the payloads of all other jobs.
+    for (name, old) in [
+      (new.logBucket.secret, settings.logBucket.secret),
+      (new.backups.secret, settings.backups.secret),
+    ] {
+      guard let key = secretToReserve(name), key != old else { continue }
       _ = try updateSecret(UpdateSecretRequest(secret: Secret(name: key, noJobs: true)), &output)
     }
     // Compare the encoded bytes, because Swift's string equality depends on its Unicode version.
@@ -88,6 +92,7 @@ extension Rendering {
     }
     settings.eventsMustBeDeclared = own.eventsMustBeDeclared != 0
     if own.logBucket != LogBucket() { settings.logBucket = own.logBucket }
+    if own.backups != BackupSettings() { settings.backups = own.backups }
     settings.redactionRules = own.redactionRules
     settings.noDefaultMasking = own.noDefaultMasking != 0
     settings.confineRoles = own.confineRoles != 0

@@ -6,6 +6,8 @@ public import Units
 public struct AccessTable: Sendable {
 
   public internal(set) var isOn = false
+  /// When the leader enabled access control by itself, or the epoch if it never has.
+  public internal(set) var closed = Instant.epoch
   /// Increases with each change, so that a node can detect changes with a single comparison.
   public internal(set) var revision: UInt64 = 0
   /// `tokens` and `bindings` are both sorted by id.
@@ -234,6 +236,7 @@ public struct AccessTable: Sendable {
     record.byte(1)
     record.flag(isOn)
     record.number(revision)
+    if closed != .epoch { record.time(closed) }
     return record.bytes
   }
 
@@ -242,6 +245,7 @@ public struct AccessTable: Sendable {
     guard record.byte() == 1 else { return false }
     isOn = record.flag()
     revision = record.number()
+    closed = record.isAtEnd ? .epoch : record.time()
     return !record.isDamaged
   }
 }

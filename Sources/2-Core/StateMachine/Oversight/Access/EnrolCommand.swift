@@ -1,35 +1,48 @@
 public import Messages
 public import Units
 
-/// Records a machine's public key. `Services` proposes it for a ticket, and a founder for itself.
-public struct EnrolCommand: Hashable, Sendable {
-  /// The hash of the ticket, or nil for the founder.
-  public var ticket: ContentHash?
-  public var key: ContentHash
-  /// The name of the founder, or empty.
-  public var founder: String
+/// Records the public keys of machines.
+public enum EnrolCommand: Hashable, Sendable {
+  /// A machine redeems the ticket with this hash.
+  case ticket(ContentHash, key: ContentHash)
+  /// The cluster has obtained its own CA, and these nodes are already members.
+  case members([Member])
 
-  public init(ticket: ContentHash, key: ContentHash) {
-    (self.ticket, self.key, founder) = (ticket, key, "")
+  public struct Member: Hashable, Sendable {
+    var name: String
+    var key: ContentHash
+
+    public init(_ name: String, key: ContentHash) { (self.name, self.key) = (name, key) }
   }
-
-  public init(founder: String, key: ContentHash) { (self.founder, self.key) = (founder, key) }
 
   public func encoded() -> Bytes {
     var record = RecordWriter()
-    record.byte(1)
-    record.content(key)
-    record.text(founder)
-    if let ticket { record.content(ticket) }
+    switch self {
+    case .ticket(let ticket, let key):
+      record.byte(1)
+      record.content(ticket)
+      record.content(key)
+    case .members(let members):
+      record.byte(2)
+      record.number(members.count)
+      for member in members {
+        record.text(member.name)
+        record.content(member.key)
+      }
+    }
     return record.bytes
   }
 
   /// Returns nil if the bytes are not a valid encoding of this command.
   public init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
-    guard record.byte() == 1 else { return nil }
-    (key, founder) = (record.content(), record.text())
-    ticket = founder.isEmpty ? record.content() : nil
+    switch record.byte() {
+    case 1: self = .ticket(record.content(), key: record.content())
+    case 2:
+      self = .members(
+        (0..<record.items()).map { _ in Member(record.text(), key: record.content()) })
+    default: return nil
+    }
     if record.isDamaged || !record.isAtEnd { return nil }
   }
 }

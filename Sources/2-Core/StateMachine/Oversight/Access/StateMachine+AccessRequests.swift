@@ -14,6 +14,13 @@ extension StateMachine {
   mutating func enableAccess(
     _ request: EnableAccessRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
+    if version.follows(.enrolment), command.isByOwner, request.secretHash.isEmpty {
+      // An upgrade closes the cluster without an admin, whom the owner of a node's data then creates.
+      guard !access.isOn else { return .success([]) }
+      (access.isOn, access.closed) = (true, time)
+      advanceAccessRevision(&output)
+      return .success([])
+    }
     var change = AccessChange(access)
     let admin = CreateTokenRequest.admin(
       request.principal, hash: request.secretHash, lifetime: request.lifetime)

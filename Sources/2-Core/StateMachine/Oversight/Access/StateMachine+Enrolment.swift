@@ -42,28 +42,31 @@ extension StateMachine {
     -> CommandOutcome
   {
     guard version.follows(.enrolment) else { throw .signIn(.noMachineTicket) }
-    var token: TokenRecord
-    if let ticket = request.ticket {
-      _ = try access.machine(redeeming: ticket, for: request.key, at: time)
-      guard let unused = access.token(.ticket(ticket)) else { return .success([]) }
-      token = unused
-      (token.credential, token.usedTicket) = (.key(request.key), ticket)
+    var keys: [TokenRecord] = []
+    switch request {
+    case .ticket(let ticket, let key):
+      _ = try access.machine(redeeming: ticket, for: key, at: time)
+      guard var token = access.token(.ticket(ticket)) else { break }
+      (token.credential, token.usedTicket) = (.key(key), ticket)
       (token.issued, token.end) = (time, .distantFuture)
       token.machine?.ticket = false
-    } else {
-      // The first node of a new or restored cluster needs no ticket.
-      guard access.token(.key(request.key)) == nil else { return .success([]) }
-      let member = members.last { $0.name == request.founder }
-      token = TokenRecord(
-        id: entry.nextID(), principal: "node-" + request.founder, credential: .key(request.key),
-        issued: member?.since ?? time, end: .distantFuture)
-      token.machine = Machine(kind: .node, name: request.founder)
+      keys.append(token)
+    case .members(let nodes):
+      for node in nodes where access.token(.key(node.key)) == nil {
+        var token = TokenRecord(
+          id: entry.nextID(), principal: "node-" + node.name, credential: .key(node.key),
+          issued: members.last { $0.name == node.name }?.since ?? time, end: .distantFuture)
+        token.machine = Machine(kind: .node, name: node.name)
+        keys.append(token)
+      }
     }
     var change = AccessChange(access)
-    for other in access.tokens where other.id != token.id && token.supersedes(other) {
-      change.remove(other)
+    for token in keys {
+      for other in access.tokens where other.id != token.id && token.supersedes(other) {
+        change.remove(other)
+      }
+      change.put(token)
     }
-    change.put(token)
     try commit(change, &output)
     return .success([])
   }

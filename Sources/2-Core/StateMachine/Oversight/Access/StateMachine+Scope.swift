@@ -237,9 +237,13 @@ extension StateMachine {
       return .cluster(request.token.isEmpty ? request.principal : subject(token: request.token))
     case .renewToken: return .cluster()
     case .enrol:
-      let request = try command.decode(EnrolCommand.init)
-      let name = request.ticket.flatMap { access.token(.ticket($0))?.principal } ?? request.founder
-      return CommandScope([], subject: "\(name) \(Credential.subject(ofKey: request.key))")
+      switch try command.decode(EnrolCommand.init) {
+      case .members(let nodes):
+        return CommandScope([], subject: nodes.map(\.name).joined(separator: " "))
+      case .ticket(let ticket, let key):
+        let name = access.token(.ticket(ticket))?.principal ?? ""
+        return CommandScope([], subject: "\(name) \(Credential.subject(ofKey: key))")
+      }
     case .signIn, .signOut:
       let request = try command.decode(SignInCommand.init)
       let shown = request.credential.flatMap { access.token($0) }.map { " token=\($0.id)" } ?? ""

@@ -47,6 +47,7 @@ extension JobHealth {
       case "EXPIRED": "expired before it could start"
       case "TIMEOUT": "timed out"
       case "ATTEMPT_LOST": "lost its worker"
+      case "MAY_HAVE_RUN": "was not started after the restore"
       case FlowReason.cleanupFailed: "did not complete its cleanup, and failed"
       default: "failed"
       }
@@ -72,6 +73,8 @@ extension JobHealth {
         "Make sure that the job has a worker, or gets its approval in time, and \(again)"
       case .requeue where detail == "ATTEMPT_LOST":
         "The lost attempt may have done its work. If it has not, \(again)"
+      case .requeue where detail == "MAY_HAVE_RUN":
+        "The lost cluster may have done its work. If it has not, \(again)"
       // A run without a host never had an attempt: it is a parent whose members could not run.
       case .requeue where host.isEmpty:
         "Fix the cause, and \(again) See the details with 'clusterctl execution get \(execution)'."

@@ -6,7 +6,7 @@ import Units
 struct LastFailure: Hashable, Sendable {
   private static let maxErrorBytes = 512
 
-  /// FAILED, TIMEOUT, EXPIRED, ATTEMPT_LOST, POISONED or CLEANUP_FAILED.
+  /// FAILED, TIMEOUT, EXPIRED, ATTEMPT_LOST, POISONED, MAY_HAVE_RUN or CLEANUP_FAILED.
   var reason: String
   var error: String
   var exitCode: Int32
@@ -27,7 +27,7 @@ struct LastFailure: Hashable, Sendable {
   var absentHost: String? { attempt == 0 && !host.isEmpty ? host : nil }
 
   init(_ ended: FinishedExecution, attempt: UInt16, host: String) {
-    let isLost = ended.reason == "ATTEMPT_LOST" || ended.reason == "POISONED"
+    let isLost = ["ATTEMPT_LOST", "POISONED", "MAY_HAVE_RUN"].contains(ended.reason)
     reason = isLost ? ended.reason : ended.state.name
     error = ended.last.error.prefix(bytes: LastFailure.maxErrorBytes)
     if case .resultTooLarge? = ended.last.fault { error = "RESULT_TOO_LARGE" }

@@ -92,7 +92,9 @@ enum ClusterPage {
     if member.role == .announced {
       let others = status.members.filter(\.up).map(\.address).joined(separator: ",")
       let line =
-        "clusterd --name \(member.name) --listen \(member.address) --data DIR --join \(others)"
+        status.insecure
+        ? "clusterd --name \(member.name) --listen \(member.address) --data DIR --join \(others)"
+        : "clusterctl member join-command \(member.name) --listen \(member.address) | ssh HOST sudo sh"
       return "Start the node with \(HTML.code(line))"
     }
     let cause = member.impairment.word.lowercased().split(separator: "_").joined(separator: " ")

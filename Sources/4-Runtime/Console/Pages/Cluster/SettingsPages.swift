@@ -9,7 +9,7 @@ enum SettingsPages {
 
   private static let groups = [
     ("Retention", retention), ("Limits", limits), ("Timeouts", times), ("Security", protection),
-    ("Storage", bucket),
+    ("Storage", bucket), ("Backups", backups),
   ]
   static let rows = groups.flatMap { $1.under($0) }
 
@@ -107,6 +107,8 @@ enum SettingsPages {
       "retention.cancelled.age": "same as failed executions",
       "retention.keep_last": "3 in most cases",
       "log_bucket.region": "us-east-1", "log_bucket.move_after": "1h",
+      "backups.region": "us-east-1",
+      "backups.keep": "14",
     ]
     switch field.kind {
     case .checkbox: return field.initial.isEmpty ? "no" : "yes"
@@ -159,6 +161,18 @@ enum SettingsPages {
     .flag(
       "log_bucket.delete_inherited", \.logBucket.orEmpty.deleteInherited, "",
       "After a restore, also delete the original cluster's expired logs"),
+  ]
+
+  private static let backups: [Row] = [
+    .text(
+      "backups.destination", \.backups.orEmpty.destination, "",
+      "Directory or S3 bucket for daily backups"),
+    .text("backups.region", \.backups.orEmpty.region, "", "Region of that bucket"),
+    .text("backups.secret", \.backups.orEmpty.secret, "", "Name of its credentials secret"),
+    .number("backups.keep", \.backups.orEmpty.keep, "", "Backups to keep there"),
+    .text(
+      "backups.recovery_public_key", \.backups.orEmpty.recoveryPublicKey, "",
+      "Public half of the recovery key"),
   ]
 
   private static let times: [Row] = [

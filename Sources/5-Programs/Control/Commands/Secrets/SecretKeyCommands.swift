@@ -43,11 +43,11 @@ struct SecretKeyNew: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "new", abstract: "Generate a key and add it to a key file.",
     discussion: """
-      Creates the file if necessary, and never removes a key from it. Every node needs a copy \
-      of the same file. The command does not need a running cluster.
+      Creates the file if necessary, and never removes a key from it. The nodes share a key that you \
+      add to pki/secret.key in one data directory. Copy any other file to every node yourself.
 
       Examples:
-        clusterctl secret key new /etc/carillon/keys/secret.key
+        clusterctl secret key new /var/lib/carillon/pki/secret.key
         clusterctl secret key new keys/secret.key -o name
       """)
 
@@ -63,7 +63,7 @@ struct SecretKeyNew: AsyncParsableCommand {
     Printer(format: global.outputFormat).tree(.object([.init("id", .string(id))]), name: id) {
       [
         "key \(id) added to \(file)",
-        "copy the file to every node, and keep a copy separate from your backups"
+        "check with 'clusterctl secret key list' that every node has it"
           + (count > 1 ? "; then run: clusterctl secret key rotate \(id)" : ""),
       ]
     }
@@ -74,7 +74,7 @@ struct SecretKeyShow: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "show", abstract: "Print the IDs of the keys in a key file.",
     discussion: """
-      Prints the IDs in the order of the file. 'clusterctl snapshot inspect' uses the same IDs \
+      Prints the IDs in the order of the file. 'clusterctl backup inspect' uses the same IDs \
       for the keys that a backup needs. The command does not need a running cluster.
 
       Examples:
@@ -99,7 +99,7 @@ struct SecretKeyRotate: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "rotate", abstract: "Re-encrypt all secrets with another key.",
     discussion: """
-      First add the key with 'clusterctl secret key new', and copy the key file to every node. \
+      First add the key with 'clusterctl secret key new', and wait until every node has it. \
       Jobs keep running during the rotation. If it is interrupted, run the command again.
 
       Examples:

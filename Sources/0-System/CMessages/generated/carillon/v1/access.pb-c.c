@@ -37,6 +37,18 @@ void   carillon__v1__enrol_response__init
   static const Carillon__V1__EnrolResponse init_value = CARILLON__V1__ENROL_RESPONSE__INIT;
   *message = init_value;
 }
+void   carillon__v1__replace_authority_request__init
+                     (Carillon__V1__ReplaceAuthorityRequest         *message)
+{
+  static const Carillon__V1__ReplaceAuthorityRequest init_value = CARILLON__V1__REPLACE_AUTHORITY_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__replace_authority_response__init
+                     (Carillon__V1__ReplaceAuthorityResponse         *message)
+{
+  static const Carillon__V1__ReplaceAuthorityResponse init_value = CARILLON__V1__REPLACE_AUTHORITY_RESPONSE__INIT;
+  *message = init_value;
+}
 void   carillon__v1__create_token_request__init
                      (Carillon__V1__CreateTokenRequest         *message)
 {
@@ -833,7 +845,7 @@ const ProtobufCMessageDescriptor carillon__v1__enrol_request__descriptor =
   (ProtobufCMessageInit) carillon__v1__enrol_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__enrol_response__field_descriptors[2] =
+static const ProtobufCFieldDescriptor carillon__v1__enrol_response__field_descriptors[3] =
 {
   {
     "certificate",
@@ -859,15 +871,28 @@ static const ProtobufCFieldDescriptor carillon__v1__enrol_response__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "authority",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__EnrolResponse, authority),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__enrol_response__field_indices_by_name[] = {
+  2,   /* field[2] = authority */
   0,   /* field[0] = certificate */
   1,   /* field[1] = machine */
 };
 static const ProtobufCIntRange carillon__v1__enrol_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor carillon__v1__enrol_response__descriptor =
 {
@@ -877,11 +902,100 @@ const ProtobufCMessageDescriptor carillon__v1__enrol_response__descriptor =
   "Carillon__V1__EnrolResponse",
   "carillon.v1",
   sizeof(Carillon__V1__EnrolResponse),
-  2,
+  3,
   carillon__v1__enrol_response__field_descriptors,
   carillon__v1__enrol_response__field_indices_by_name,
   1,  carillon__v1__enrol_response__number_ranges,
   (ProtobufCMessageInit) carillon__v1__enrol_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__replace_authority_request__field_descriptors[1] =
+{
+  {
+    "private_key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ReplaceAuthorityRequest, private_key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__replace_authority_request__field_indices_by_name[] = {
+  0,   /* field[0] = private_key */
+};
+static const ProtobufCIntRange carillon__v1__replace_authority_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor carillon__v1__replace_authority_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ReplaceAuthorityRequest",
+  "ReplaceAuthorityRequest",
+  "Carillon__V1__ReplaceAuthorityRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__ReplaceAuthorityRequest),
+  1,
+  carillon__v1__replace_authority_request__field_descriptors,
+  carillon__v1__replace_authority_request__field_indices_by_name,
+  1,  carillon__v1__replace_authority_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__replace_authority_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__replace_authority_response__field_descriptors[2] =
+{
+  {
+    "authority",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ReplaceAuthorityResponse, authority),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "pending_nodes",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__ReplaceAuthorityResponse, n_pending_nodes),
+    offsetof(Carillon__V1__ReplaceAuthorityResponse, pending_nodes),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__replace_authority_response__field_indices_by_name[] = {
+  0,   /* field[0] = authority */
+  1,   /* field[1] = pending_nodes */
+};
+static const ProtobufCIntRange carillon__v1__replace_authority_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__replace_authority_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ReplaceAuthorityResponse",
+  "ReplaceAuthorityResponse",
+  "Carillon__V1__ReplaceAuthorityResponse",
+  "carillon.v1",
+  sizeof(Carillon__V1__ReplaceAuthorityResponse),
+  2,
+  carillon__v1__replace_authority_response__field_descriptors,
+  carillon__v1__replace_authority_response__field_indices_by_name,
+  1,  carillon__v1__replace_authority_response__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__replace_authority_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__create_token_request__field_descriptors[4] =

@@ -325,7 +325,7 @@ const ProtobufCEnumDescriptor carillon__v1__cluster_member__impairment__descript
   carillon__v1__cluster_member__impairment__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__cluster_member__field_descriptors[37] =
+static const ProtobufCFieldDescriptor carillon__v1__cluster_member__field_descriptors[38] =
 {
   {
     "name",
@@ -771,6 +771,18 @@ static const ProtobufCFieldDescriptor carillon__v1__cluster_member__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "insecure",
+    50,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ClusterMember, insecure),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__cluster_member__field_indices_by_name[] = {
   4,   /* field[4] = address */
@@ -786,6 +798,7 @@ static const unsigned carillon__v1__cluster_member__field_indices_by_name[] = {
   1,   /* field[1] = id */
   34,   /* field[34] = impairment */
   17,   /* field[17] = incarnation */
+  37,   /* field[37] = insecure */
   10,   /* field[10] = lag */
   11,   /* field[11] = log_bytes */
   24,   /* field[24] = match */
@@ -818,7 +831,7 @@ static const ProtobufCIntRange carillon__v1__cluster_member__number_ranges[5 + 1
   { 25, 21 },
   { 30, 22 },
   { 40, 27 },
-  { 0, 37 }
+  { 0, 38 }
 };
 const ProtobufCMessageDescriptor carillon__v1__cluster_member__descriptor =
 {
@@ -828,7 +841,7 @@ const ProtobufCMessageDescriptor carillon__v1__cluster_member__descriptor =
   "Carillon__V1__ClusterMember",
   "carillon.v1",
   sizeof(Carillon__V1__ClusterMember),
-  37,
+  38,
   carillon__v1__cluster_member__field_descriptors,
   carillon__v1__cluster_member__field_indices_by_name,
   5,  carillon__v1__cluster_member__number_ranges,
@@ -2752,7 +2765,7 @@ const ProtobufCEnumDescriptor carillon__v1__release_request__make_up__descriptor
   carillon__v1__release_request__make_up__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__release_request__field_descriptors[4] =
+static const ProtobufCFieldDescriptor carillon__v1__release_request__field_descriptors[5] =
 {
   {
     "validate_only",
@@ -2802,17 +2815,30 @@ static const ProtobufCFieldDescriptor carillon__v1__release_request__field_descr
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "repeat_runs",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ReleaseRequest, repeat_runs),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__release_request__field_indices_by_name[] = {
   3,   /* field[3] = loss_time */
   1,   /* field[1] = make_up */
+  4,   /* field[4] = repeat_runs */
   2,   /* field[2] = rerun_running */
   0,   /* field[0] = validate_only */
 };
 static const ProtobufCIntRange carillon__v1__release_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor carillon__v1__release_request__descriptor =
 {
@@ -2822,7 +2848,7 @@ const ProtobufCMessageDescriptor carillon__v1__release_request__descriptor =
   "Carillon__V1__ReleaseRequest",
   "carillon.v1",
   sizeof(Carillon__V1__ReleaseRequest),
-  4,
+  5,
   carillon__v1__release_request__field_descriptors,
   carillon__v1__release_request__field_indices_by_name,
   1,  carillon__v1__release_request__number_ranges,

@@ -37,6 +37,18 @@ void   carillon__v1__save_snapshot_response__init
   static const Carillon__V1__SaveSnapshotResponse init_value = CARILLON__V1__SAVE_SNAPSHOT_RESPONSE__INIT;
   *message = init_value;
 }
+void   carillon__v1__create_backup_request__init
+                     (Carillon__V1__CreateBackupRequest         *message)
+{
+  static const Carillon__V1__CreateBackupRequest init_value = CARILLON__V1__CREATE_BACKUP_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__create_backup_response__init
+                     (Carillon__V1__CreateBackupResponse         *message)
+{
+  static const Carillon__V1__CreateBackupResponse init_value = CARILLON__V1__CREATE_BACKUP_RESPONSE__INIT;
+  *message = init_value;
+}
 void   carillon__v1__diagnose_request__init
                      (Carillon__V1__DiagnoseRequest         *message)
 {
@@ -502,6 +514,108 @@ const ProtobufCMessageDescriptor carillon__v1__save_snapshot_response__descripto
   carillon__v1__save_snapshot_response__field_indices_by_name,
   1,  carillon__v1__save_snapshot_response__number_ranges,
   (ProtobufCMessageInit) carillon__v1__save_snapshot_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__create_backup_request__field_descriptors[1] =
+{
+  {
+    "settings",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CreateBackupRequest, settings),
+    &carillon__v1__backup_settings__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__create_backup_request__field_indices_by_name[] = {
+  0,   /* field[0] = settings */
+};
+static const ProtobufCIntRange carillon__v1__create_backup_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor carillon__v1__create_backup_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.CreateBackupRequest",
+  "CreateBackupRequest",
+  "Carillon__V1__CreateBackupRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__CreateBackupRequest),
+  1,
+  carillon__v1__create_backup_request__field_descriptors,
+  carillon__v1__create_backup_request__field_indices_by_name,
+  1,  carillon__v1__create_backup_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__create_backup_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__create_backup_response__field_descriptors[3] =
+{
+  {
+    "location",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CreateBackupResponse, location),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "node",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CreateBackupResponse, node),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "size",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CreateBackupResponse, size),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__create_backup_response__field_indices_by_name[] = {
+  0,   /* field[0] = location */
+  1,   /* field[1] = node */
+  2,   /* field[2] = size */
+};
+static const ProtobufCIntRange carillon__v1__create_backup_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor carillon__v1__create_backup_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.CreateBackupResponse",
+  "CreateBackupResponse",
+  "Carillon__V1__CreateBackupResponse",
+  "carillon.v1",
+  sizeof(Carillon__V1__CreateBackupResponse),
+  3,
+  carillon__v1__create_backup_response__field_descriptors,
+  carillon__v1__create_backup_response__field_indices_by_name,
+  1,  carillon__v1__create_backup_response__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__create_backup_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__diagnose_request__field_descriptors[2] =

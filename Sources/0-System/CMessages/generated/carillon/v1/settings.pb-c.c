@@ -13,6 +13,12 @@ void   carillon__v1__settings__init
   static const Carillon__V1__Settings init_value = CARILLON__V1__SETTINGS__INIT;
   *message = init_value;
 }
+void   carillon__v1__backup_settings__init
+                     (Carillon__V1__BackupSettings         *message)
+{
+  static const Carillon__V1__BackupSettings init_value = CARILLON__V1__BACKUP_SETTINGS__INIT;
+  *message = init_value;
+}
 void   carillon__v1__log_bucket__init
                      (Carillon__V1__LogBucket         *message)
 {
@@ -43,7 +49,7 @@ void   carillon__v1__list_settings_history_response__init
   static const Carillon__V1__ListSettingsHistoryResponse init_value = CARILLON__V1__LIST_SETTINGS_HISTORY_RESPONSE__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor carillon__v1__settings__field_descriptors[32] =
+static const ProtobufCFieldDescriptor carillon__v1__settings__field_descriptors[33] =
 {
   {
     "version",
@@ -429,10 +435,23 @@ static const ProtobufCFieldDescriptor carillon__v1__settings__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "backups",
+    47,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Settings, backups),
+    &carillon__v1__backup_settings__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__settings__field_indices_by_name[] = {
   24,   /* field[24] = audit_age */
   2,   /* field[2] = author */
+  32,   /* field[32] = backups */
   20,   /* field[20] = catch_up_window */
   13,   /* field[13] = chain_budget */
   12,   /* field[12] = chain_depth */
@@ -472,7 +491,7 @@ static const ProtobufCIntRange carillon__v1__settings__number_ranges[6 + 1] =
   { 32, 23 },
   { 38, 24 },
   { 42, 27 },
-  { 0, 32 }
+  { 0, 33 }
 };
 const ProtobufCMessageDescriptor carillon__v1__settings__descriptor =
 {
@@ -482,11 +501,101 @@ const ProtobufCMessageDescriptor carillon__v1__settings__descriptor =
   "Carillon__V1__Settings",
   "carillon.v1",
   sizeof(Carillon__V1__Settings),
-  32,
+  33,
   carillon__v1__settings__field_descriptors,
   carillon__v1__settings__field_indices_by_name,
   6,  carillon__v1__settings__number_ranges,
   (ProtobufCMessageInit) carillon__v1__settings__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__backup_settings__field_descriptors[5] =
+{
+  {
+    "destination",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__BackupSettings, destination),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "region",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__BackupSettings, region),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "secret",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__BackupSettings, secret),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "keep",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__BackupSettings, keep),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "recovery_public_key",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__BackupSettings, recovery_public_key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__backup_settings__field_indices_by_name[] = {
+  0,   /* field[0] = destination */
+  3,   /* field[3] = keep */
+  4,   /* field[4] = recovery_public_key */
+  1,   /* field[1] = region */
+  2,   /* field[2] = secret */
+};
+static const ProtobufCIntRange carillon__v1__backup_settings__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor carillon__v1__backup_settings__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.BackupSettings",
+  "BackupSettings",
+  "Carillon__V1__BackupSettings",
+  "carillon.v1",
+  sizeof(Carillon__V1__BackupSettings),
+  5,
+  carillon__v1__backup_settings__field_descriptors,
+  carillon__v1__backup_settings__field_indices_by_name,
+  1,  carillon__v1__backup_settings__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__backup_settings__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__log_bucket__field_descriptors[5] =

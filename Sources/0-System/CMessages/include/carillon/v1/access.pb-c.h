@@ -26,6 +26,8 @@ typedef struct Carillon__V1__Machine Carillon__V1__Machine;
 typedef struct Carillon__V1__Machine__LabelsEntry Carillon__V1__Machine__LabelsEntry;
 typedef struct Carillon__V1__EnrolRequest Carillon__V1__EnrolRequest;
 typedef struct Carillon__V1__EnrolResponse Carillon__V1__EnrolResponse;
+typedef struct Carillon__V1__ReplaceAuthorityRequest Carillon__V1__ReplaceAuthorityRequest;
+typedef struct Carillon__V1__ReplaceAuthorityResponse Carillon__V1__ReplaceAuthorityResponse;
 typedef struct Carillon__V1__CreateTokenRequest Carillon__V1__CreateTokenRequest;
 typedef struct Carillon__V1__CreateTokenResponse Carillon__V1__CreateTokenResponse;
 typedef struct Carillon__V1__ListTokensRequest Carillon__V1__ListTokensRequest;
@@ -165,10 +167,33 @@ struct  Carillon__V1__EnrolResponse
   ProtobufCMessage base;
   ProtobufCBinaryData certificate;
   Carillon__V1__Machine *machine;
+  ProtobufCBinaryData authority;
 };
 #define CARILLON__V1__ENROL_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__enrol_response__descriptor) \
-    , {0,NULL}, NULL }
+    , {0,NULL}, NULL, {0,NULL} }
+
+
+struct  Carillon__V1__ReplaceAuthorityRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData private_key;
+};
+#define CARILLON__V1__REPLACE_AUTHORITY_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__replace_authority_request__descriptor) \
+    , {0,NULL} }
+
+
+struct  Carillon__V1__ReplaceAuthorityResponse
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData authority;
+  size_t n_pending_nodes;
+  ProtobufCBinaryData *pending_nodes;
+};
+#define CARILLON__V1__REPLACE_AUTHORITY_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__replace_authority_response__descriptor) \
+    , {0,NULL}, 0,NULL }
 
 
 struct  Carillon__V1__CreateTokenRequest
@@ -980,6 +1005,12 @@ void   carillon__v1__enrol_request__init
 /* Carillon__V1__EnrolResponse methods */
 void   carillon__v1__enrol_response__init
                      (Carillon__V1__EnrolResponse         *message);
+/* Carillon__V1__ReplaceAuthorityRequest methods */
+void   carillon__v1__replace_authority_request__init
+                     (Carillon__V1__ReplaceAuthorityRequest         *message);
+/* Carillon__V1__ReplaceAuthorityResponse methods */
+void   carillon__v1__replace_authority_response__init
+                     (Carillon__V1__ReplaceAuthorityResponse         *message);
 /* Carillon__V1__CreateTokenRequest methods */
 void   carillon__v1__create_token_request__init
                      (Carillon__V1__CreateTokenRequest         *message);
@@ -1171,6 +1202,12 @@ typedef void (*Carillon__V1__EnrolRequest_Closure)
 typedef void (*Carillon__V1__EnrolResponse_Closure)
                  (const Carillon__V1__EnrolResponse *message,
                   void *closure_data);
+typedef void (*Carillon__V1__ReplaceAuthorityRequest_Closure)
+                 (const Carillon__V1__ReplaceAuthorityRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ReplaceAuthorityResponse_Closure)
+                 (const Carillon__V1__ReplaceAuthorityResponse *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__CreateTokenRequest_Closure)
                  (const Carillon__V1__CreateTokenRequest *message,
                   void *closure_data);
@@ -1357,6 +1394,8 @@ extern const ProtobufCMessageDescriptor carillon__v1__machine__labels_entry__des
 extern const ProtobufCEnumDescriptor    carillon__v1__machine__kind__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__enrol_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__enrol_response__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__replace_authority_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__replace_authority_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__create_token_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__create_token_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_tokens_request__descriptor;

@@ -170,10 +170,11 @@ struct  Carillon__V1__ClusterMember
   Carillon__V1__ClusterMember__Impairment impairment;
   Google__Protobuf__Duration *sync_duration;
   Google__Protobuf__Duration *remaining;
+  protobuf_c_boolean insecure;
 };
 #define CARILLON__V1__CLUSTER_MEMBER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__cluster_member__descriptor) \
-    , {0,NULL}, 0, CARILLON__V1__CLUSTER_MEMBER__ROLE__ROLE_UNSPECIFIED, 0, {0,NULL}, 0, NULL, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, 0, NULL, 0, 0, 0, 0, NULL, 0, 0, 0, 0, NULL, 0, CARILLON__V1__CLUSTER_MEMBER__DISK_LEVEL__DISK_LEVEL_UNSPECIFIED, 0,NULL, NULL, CARILLON__V1__CLUSTER_MEMBER__TRANSPORT__TRANSPORT_UNSPECIFIED, {0,NULL}, 0,NULL, CARILLON__V1__CLUSTER_MEMBER__IMPAIRMENT__IMPAIRMENT_UNSPECIFIED, NULL, NULL }
+    , {0,NULL}, 0, CARILLON__V1__CLUSTER_MEMBER__ROLE__ROLE_UNSPECIFIED, 0, {0,NULL}, 0, NULL, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, 0, NULL, 0, 0, 0, 0, NULL, 0, 0, 0, 0, NULL, 0, CARILLON__V1__CLUSTER_MEMBER__DISK_LEVEL__DISK_LEVEL_UNSPECIFIED, 0,NULL, NULL, CARILLON__V1__CLUSTER_MEMBER__TRANSPORT__TRANSPORT_UNSPECIFIED, {0,NULL}, 0,NULL, CARILLON__V1__CLUSTER_MEMBER__IMPAIRMENT__IMPAIRMENT_UNSPECIFIED, NULL, NULL, 0 }
 
 
 struct  Carillon__V1__CertificateTerm
@@ -480,10 +481,11 @@ struct  Carillon__V1__ReleaseRequest
   Carillon__V1__ReleaseRequest__MakeUp make_up;
   protobuf_c_boolean rerun_running;
   Google__Protobuf__Timestamp *loss_time;
+  protobuf_c_boolean repeat_runs;
 };
 #define CARILLON__V1__RELEASE_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__release_request__descriptor) \
-    , 0, CARILLON__V1__RELEASE_REQUEST__MAKE_UP__MAKE_UP_UNSPECIFIED, 0, NULL }
+    , 0, CARILLON__V1__RELEASE_REQUEST__MAKE_UP__MAKE_UP_UNSPECIFIED, 0, NULL, 0 }
 
 
 struct  Carillon__V1__ReleaseResponse__PossibleRuns

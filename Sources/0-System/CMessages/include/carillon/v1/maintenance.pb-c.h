@@ -15,6 +15,7 @@ PROTOBUF_C__BEGIN_DECLS
 #endif
 
 #include "carillon/v1/options.pb-c.h"
+#include "carillon/v1/settings.pb-c.h"
 #include "google/protobuf/duration.pb-c.h"
 #include "google/protobuf/empty.pb-c.h"
 #include "google/protobuf/timestamp.pb-c.h"
@@ -24,6 +25,8 @@ typedef struct Carillon__V1__SaveSnapshotResponse Carillon__V1__SaveSnapshotResp
 typedef struct Carillon__V1__SaveSnapshotResponse__File Carillon__V1__SaveSnapshotResponse__File;
 typedef struct Carillon__V1__SaveSnapshotResponse__Header Carillon__V1__SaveSnapshotResponse__Header;
 typedef struct Carillon__V1__SaveSnapshotResponse__Chunk Carillon__V1__SaveSnapshotResponse__Chunk;
+typedef struct Carillon__V1__CreateBackupRequest Carillon__V1__CreateBackupRequest;
+typedef struct Carillon__V1__CreateBackupResponse Carillon__V1__CreateBackupResponse;
 typedef struct Carillon__V1__DiagnoseRequest Carillon__V1__DiagnoseRequest;
 typedef struct Carillon__V1__DiagnoseResponse Carillon__V1__DiagnoseResponse;
 typedef struct Carillon__V1__SetLogLevelRequest Carillon__V1__SetLogLevelRequest;
@@ -123,6 +126,28 @@ struct  Carillon__V1__SaveSnapshotResponse
     , CARILLON__V1__SAVE_SNAPSHOT_RESPONSE__ITEM__NOT_SET, {0} }
 
 
+struct  Carillon__V1__CreateBackupRequest
+{
+  ProtobufCMessage base;
+  Carillon__V1__BackupSettings *settings;
+};
+#define CARILLON__V1__CREATE_BACKUP_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__create_backup_request__descriptor) \
+    , NULL }
+
+
+struct  Carillon__V1__CreateBackupResponse
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData location;
+  ProtobufCBinaryData node;
+  uint64_t size;
+};
+#define CARILLON__V1__CREATE_BACKUP_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__create_backup_response__descriptor) \
+    , {0,NULL}, {0,NULL}, 0 }
+
+
 struct  Carillon__V1__DiagnoseRequest
 {
   ProtobufCMessage base;
@@ -200,6 +225,12 @@ void   carillon__v1__save_snapshot_response__chunk__init
 /* Carillon__V1__SaveSnapshotResponse methods */
 void   carillon__v1__save_snapshot_response__init
                      (Carillon__V1__SaveSnapshotResponse         *message);
+/* Carillon__V1__CreateBackupRequest methods */
+void   carillon__v1__create_backup_request__init
+                     (Carillon__V1__CreateBackupRequest         *message);
+/* Carillon__V1__CreateBackupResponse methods */
+void   carillon__v1__create_backup_response__init
+                     (Carillon__V1__CreateBackupResponse         *message);
 /* Carillon__V1__DiagnoseRequest methods */
 void   carillon__v1__diagnose_request__init
                      (Carillon__V1__DiagnoseRequest         *message);
@@ -232,6 +263,12 @@ typedef void (*Carillon__V1__SaveSnapshotResponse__Chunk_Closure)
 typedef void (*Carillon__V1__SaveSnapshotResponse_Closure)
                  (const Carillon__V1__SaveSnapshotResponse *message,
                   void *closure_data);
+typedef void (*Carillon__V1__CreateBackupRequest_Closure)
+                 (const Carillon__V1__CreateBackupRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__CreateBackupResponse_Closure)
+                 (const Carillon__V1__CreateBackupResponse *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__DiagnoseRequest_Closure)
                  (const Carillon__V1__DiagnoseRequest *message,
                   void *closure_data);
@@ -258,6 +295,8 @@ extern const ProtobufCMessageDescriptor carillon__v1__save_snapshot_response__de
 extern const ProtobufCMessageDescriptor carillon__v1__save_snapshot_response__file__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__save_snapshot_response__header__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__save_snapshot_response__chunk__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__create_backup_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__create_backup_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__diagnose_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__diagnose_response__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__diagnose_response__verdict__descriptor;

@@ -21,6 +21,7 @@ PROTOBUF_C__BEGIN_DECLS
 #include "google/protobuf/timestamp.pb-c.h"
 
 typedef struct Carillon__V1__Settings Carillon__V1__Settings;
+typedef struct Carillon__V1__BackupSettings Carillon__V1__BackupSettings;
 typedef struct Carillon__V1__LogBucket Carillon__V1__LogBucket;
 typedef struct Carillon__V1__GetSettingsRequest Carillon__V1__GetSettingsRequest;
 typedef struct Carillon__V1__UpdateSettingsRequest Carillon__V1__UpdateSettingsRequest;
@@ -70,10 +71,25 @@ struct  Carillon__V1__Settings
   protobuf_c_boolean confine_roles;
   uint32_t scheduled_dead_letters;
   Carillon__V1__LogBucket *log_bucket;
+  Carillon__V1__BackupSettings *backups;
 };
 #define CARILLON__V1__SETTINGS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__settings__descriptor) \
-    , 0, NULL, {0,NULL}, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, NULL, 0,NULL, 0, 0,NULL, 0, 0, 0, NULL }
+    , 0, NULL, {0,NULL}, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, NULL, NULL, NULL, NULL, 0, NULL, 0,NULL, 0, 0,NULL, 0, 0, 0, NULL, NULL }
+
+
+struct  Carillon__V1__BackupSettings
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData destination;
+  ProtobufCBinaryData region;
+  ProtobufCBinaryData secret;
+  uint32_t keep;
+  ProtobufCBinaryData recovery_public_key;
+};
+#define CARILLON__V1__BACKUP_SETTINGS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__backup_settings__descriptor) \
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL} }
 
 
 struct  Carillon__V1__LogBucket
@@ -138,6 +154,9 @@ struct  Carillon__V1__ListSettingsHistoryResponse
 /* Carillon__V1__Settings methods */
 void   carillon__v1__settings__init
                      (Carillon__V1__Settings         *message);
+/* Carillon__V1__BackupSettings methods */
+void   carillon__v1__backup_settings__init
+                     (Carillon__V1__BackupSettings         *message);
 /* Carillon__V1__LogBucket methods */
 void   carillon__v1__log_bucket__init
                      (Carillon__V1__LogBucket         *message);
@@ -157,6 +176,9 @@ void   carillon__v1__list_settings_history_response__init
 
 typedef void (*Carillon__V1__Settings_Closure)
                  (const Carillon__V1__Settings *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__BackupSettings_Closure)
+                 (const Carillon__V1__BackupSettings *message,
                   void *closure_data);
 typedef void (*Carillon__V1__LogBucket_Closure)
                  (const Carillon__V1__LogBucket *message,
@@ -180,6 +202,7 @@ typedef void (*Carillon__V1__ListSettingsHistoryResponse_Closure)
 /* --- descriptors --- */
 
 extern const ProtobufCMessageDescriptor carillon__v1__settings__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__backup_settings__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__log_bucket__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__get_settings_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__update_settings_request__descriptor;

@@ -217,6 +217,24 @@ void   carillon__internal__v1__join_response__init
   static const Carillon__Internal__V1__JoinResponse init_value = CARILLON__INTERNAL__V1__JOIN_RESPONSE__INIT;
   *message = init_value;
 }
+void   carillon__internal__v1__private_keys__init
+                     (Carillon__Internal__V1__PrivateKeys         *message)
+{
+  static const Carillon__Internal__V1__PrivateKeys init_value = CARILLON__INTERNAL__V1__PRIVATE_KEYS__INIT;
+  *message = init_value;
+}
+void   carillon__internal__v1__share_keys_request__init
+                     (Carillon__Internal__V1__ShareKeysRequest         *message)
+{
+  static const Carillon__Internal__V1__ShareKeysRequest init_value = CARILLON__INTERNAL__V1__SHARE_KEYS_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__internal__v1__share_keys_response__init
+                     (Carillon__Internal__V1__ShareKeysResponse         *message)
+{
+  static const Carillon__Internal__V1__ShareKeysResponse init_value = CARILLON__INTERNAL__V1__SHARE_KEYS_RESPONSE__INIT;
+  *message = init_value;
+}
 static const ProtobufCFieldDescriptor carillon__internal__v1__pulse_message__field_descriptors[3] =
 {
   {
@@ -2965,7 +2983,7 @@ const ProtobufCMessageDescriptor carillon__internal__v1__join_response__node_key
   (ProtobufCMessageInit) carillon__internal__v1__join_response__node_keys_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__internal__v1__join_response__field_descriptors[13] =
+static const ProtobufCFieldDescriptor carillon__internal__v1__join_response__field_descriptors[12] =
 {
   {
     "cluster_high",
@@ -3100,25 +3118,13 @@ static const ProtobufCFieldDescriptor carillon__internal__v1__join_response__fie
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
-    "secret_keys",
+    "keys",
     12,
     PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BYTES,
+    PROTOBUF_C_TYPE_MESSAGE,
     0,   /* quantifier_offset */
-    offsetof(Carillon__Internal__V1__JoinResponse, secret_keys),
-    NULL,
-    NULL,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
-  {
-    "authority_key",
-    13,
-    PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_BYTES,
-    0,   /* quantifier_offset */
-    offsetof(Carillon__Internal__V1__JoinResponse, authority_key),
-    NULL,
+    offsetof(Carillon__Internal__V1__JoinResponse, keys),
+    &carillon__internal__v1__private_keys__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -3128,21 +3134,20 @@ static const unsigned carillon__internal__v1__join_response__field_indices_by_na
   10,   /* field[10] = access_revision */
   7,   /* field[7] = address */
   8,   /* field[8] = address_index */
-  12,   /* field[12] = authority_key */
   0,   /* field[0] = cluster_high */
   1,   /* field[1] = cluster_low */
   6,   /* field[6] = cluster_name */
+  11,   /* field[11] = keys */
   4,   /* field[4] = leader */
   2,   /* field[2] = node */
   9,   /* field[9] = node_keys */
   3,   /* field[3] = peers */
-  11,   /* field[11] = secret_keys */
   5,   /* field[5] = term */
 };
 static const ProtobufCIntRange carillon__internal__v1__join_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 13 }
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor carillon__internal__v1__join_response__descriptor =
 {
@@ -3152,10 +3157,163 @@ const ProtobufCMessageDescriptor carillon__internal__v1__join_response__descript
   "Carillon__Internal__V1__JoinResponse",
   "carillon.internal.v1",
   sizeof(Carillon__Internal__V1__JoinResponse),
-  13,
+  12,
   carillon__internal__v1__join_response__field_descriptors,
   carillon__internal__v1__join_response__field_indices_by_name,
   1,  carillon__internal__v1__join_response__number_ranges,
   (ProtobufCMessageInit) carillon__internal__v1__join_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__internal__v1__private_keys__field_descriptors[2] =
+{
+  {
+    "secrets",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__Internal__V1__PrivateKeys, secrets),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "authority",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__Internal__V1__PrivateKeys, authority),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__internal__v1__private_keys__field_indices_by_name[] = {
+  1,   /* field[1] = authority */
+  0,   /* field[0] = secrets */
+};
+static const ProtobufCIntRange carillon__internal__v1__private_keys__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__internal__v1__private_keys__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.internal.v1.PrivateKeys",
+  "PrivateKeys",
+  "Carillon__Internal__V1__PrivateKeys",
+  "carillon.internal.v1",
+  sizeof(Carillon__Internal__V1__PrivateKeys),
+  2,
+  carillon__internal__v1__private_keys__field_descriptors,
+  carillon__internal__v1__private_keys__field_indices_by_name,
+  1,  carillon__internal__v1__private_keys__number_ranges,
+  (ProtobufCMessageInit) carillon__internal__v1__private_keys__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__internal__v1__share_keys_request__field_descriptors[1] =
+{
+  {
+    "digest",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__Internal__V1__ShareKeysRequest, digest),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__internal__v1__share_keys_request__field_indices_by_name[] = {
+  0,   /* field[0] = digest */
+};
+static const ProtobufCIntRange carillon__internal__v1__share_keys_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor carillon__internal__v1__share_keys_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.internal.v1.ShareKeysRequest",
+  "ShareKeysRequest",
+  "Carillon__Internal__V1__ShareKeysRequest",
+  "carillon.internal.v1",
+  sizeof(Carillon__Internal__V1__ShareKeysRequest),
+  1,
+  carillon__internal__v1__share_keys_request__field_descriptors,
+  carillon__internal__v1__share_keys_request__field_indices_by_name,
+  1,  carillon__internal__v1__share_keys_request__number_ranges,
+  (ProtobufCMessageInit) carillon__internal__v1__share_keys_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__internal__v1__share_keys_response__field_descriptors[3] =
+{
+  {
+    "keys",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__Internal__V1__ShareKeysResponse, keys),
+    &carillon__internal__v1__private_keys__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "own_key",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__Internal__V1__ShareKeysResponse, own_key),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "authority",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__Internal__V1__ShareKeysResponse, authority),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__internal__v1__share_keys_response__field_indices_by_name[] = {
+  2,   /* field[2] = authority */
+  0,   /* field[0] = keys */
+  1,   /* field[1] = own_key */
+};
+static const ProtobufCIntRange carillon__internal__v1__share_keys_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor carillon__internal__v1__share_keys_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.internal.v1.ShareKeysResponse",
+  "ShareKeysResponse",
+  "Carillon__Internal__V1__ShareKeysResponse",
+  "carillon.internal.v1",
+  sizeof(Carillon__Internal__V1__ShareKeysResponse),
+  3,
+  carillon__internal__v1__share_keys_response__field_descriptors,
+  carillon__internal__v1__share_keys_response__field_indices_by_name,
+  1,  carillon__internal__v1__share_keys_response__number_ranges,
+  (ProtobufCMessageInit) carillon__internal__v1__share_keys_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -50,6 +50,9 @@ typedef struct Carillon__Internal__V1__PeerAddress Carillon__Internal__V1__PeerA
 typedef struct Carillon__Internal__V1__JoinRequest Carillon__Internal__V1__JoinRequest;
 typedef struct Carillon__Internal__V1__JoinResponse Carillon__Internal__V1__JoinResponse;
 typedef struct Carillon__Internal__V1__JoinResponse__NodeKeysEntry Carillon__Internal__V1__JoinResponse__NodeKeysEntry;
+typedef struct Carillon__Internal__V1__PrivateKeys Carillon__Internal__V1__PrivateKeys;
+typedef struct Carillon__Internal__V1__ShareKeysRequest Carillon__Internal__V1__ShareKeysRequest;
+typedef struct Carillon__Internal__V1__ShareKeysResponse Carillon__Internal__V1__ShareKeysResponse;
 
 
 /* --- enums --- */
@@ -593,12 +596,44 @@ struct  Carillon__Internal__V1__JoinResponse
   size_t n_node_keys;
   Carillon__Internal__V1__JoinResponse__NodeKeysEntry **node_keys;
   uint64_t access_revision;
-  ProtobufCBinaryData secret_keys;
-  ProtobufCBinaryData authority_key;
+  Carillon__Internal__V1__PrivateKeys *keys;
 };
 #define CARILLON__INTERNAL__V1__JOIN_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__internal__v1__join_response__descriptor) \
-    , 0, 0, 0, 0,NULL, 0, 0, {0,NULL}, {0,NULL}, 0, 0,NULL, 0, {0,NULL}, {0,NULL} }
+    , 0, 0, 0, 0,NULL, 0, 0, {0,NULL}, {0,NULL}, 0, 0,NULL, 0, NULL }
+
+
+struct  Carillon__Internal__V1__PrivateKeys
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData secrets;
+  ProtobufCBinaryData authority;
+};
+#define CARILLON__INTERNAL__V1__PRIVATE_KEYS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__internal__v1__private_keys__descriptor) \
+    , {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__Internal__V1__ShareKeysRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData digest;
+};
+#define CARILLON__INTERNAL__V1__SHARE_KEYS_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__internal__v1__share_keys_request__descriptor) \
+    , {0,NULL} }
+
+
+struct  Carillon__Internal__V1__ShareKeysResponse
+{
+  ProtobufCMessage base;
+  Carillon__Internal__V1__PrivateKeys *keys;
+  ProtobufCBinaryData own_key;
+  ProtobufCBinaryData authority;
+};
+#define CARILLON__INTERNAL__V1__SHARE_KEYS_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__internal__v1__share_keys_response__descriptor) \
+    , NULL, {0,NULL}, {0,NULL} }
 
 
 /* Carillon__Internal__V1__PulseMessage methods */
@@ -706,6 +741,15 @@ void   carillon__internal__v1__join_response__node_keys_entry__init
 /* Carillon__Internal__V1__JoinResponse methods */
 void   carillon__internal__v1__join_response__init
                      (Carillon__Internal__V1__JoinResponse         *message);
+/* Carillon__Internal__V1__PrivateKeys methods */
+void   carillon__internal__v1__private_keys__init
+                     (Carillon__Internal__V1__PrivateKeys         *message);
+/* Carillon__Internal__V1__ShareKeysRequest methods */
+void   carillon__internal__v1__share_keys_request__init
+                     (Carillon__Internal__V1__ShareKeysRequest         *message);
+/* Carillon__Internal__V1__ShareKeysResponse methods */
+void   carillon__internal__v1__share_keys_response__init
+                     (Carillon__Internal__V1__ShareKeysResponse         *message);
 /* --- per-message closures --- */
 
 typedef void (*Carillon__Internal__V1__PulseMessage_Closure)
@@ -813,6 +857,15 @@ typedef void (*Carillon__Internal__V1__JoinResponse__NodeKeysEntry_Closure)
 typedef void (*Carillon__Internal__V1__JoinResponse_Closure)
                  (const Carillon__Internal__V1__JoinResponse *message,
                   void *closure_data);
+typedef void (*Carillon__Internal__V1__PrivateKeys_Closure)
+                 (const Carillon__Internal__V1__PrivateKeys *message,
+                  void *closure_data);
+typedef void (*Carillon__Internal__V1__ShareKeysRequest_Closure)
+                 (const Carillon__Internal__V1__ShareKeysRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__Internal__V1__ShareKeysResponse_Closure)
+                 (const Carillon__Internal__V1__ShareKeysResponse *message,
+                  void *closure_data);
 
 /* --- services --- */
 
@@ -854,6 +907,9 @@ extern const ProtobufCMessageDescriptor carillon__internal__v1__peer_address__de
 extern const ProtobufCMessageDescriptor carillon__internal__v1__join_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__internal__v1__join_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__internal__v1__join_response__node_keys_entry__descriptor;
+extern const ProtobufCMessageDescriptor carillon__internal__v1__private_keys__descriptor;
+extern const ProtobufCMessageDescriptor carillon__internal__v1__share_keys_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__internal__v1__share_keys_response__descriptor;
 
 PROTOBUF_C__END_DECLS
 
