@@ -80,7 +80,7 @@ def main(suite: str, tests: list[str]) -> None:
         # Programs that inherit this environment must neither use nor change the user's logins.
         os.environ.update(nodes.INSECURE, HOME=home)
         try:
-            if suite in ("grpc", "teams", "enrolment"):
+            if suite in ("grpc", "teams", "enrolment", "backups"):
                 generate_stubs(stubs)
             unittest.main(module=None, argv=["run", *tests, "-v"], testRunner=Runner)
         except nodes.Terminated as ending:

@@ -35,7 +35,9 @@ step handlers      ci  test_functions test_flows test_launch test_once test_guid
 step launchers     ci  test_launchers
 step notices       ci  test_delivery test_sending
 step teams         ci  test_boundaries test_isolation test_passwords
-step enrolment     ci
+step enrolment     ci  test_closed test_tickets test_authority.Import test_authority.Replace test_upgrade.Closing
+step backups       ci  test_daily.Daily test_destinations.Bucket test_restore.WithTheKey test_restore.WithoutTheKey \
+  test_recover.Recover test_repeats.ByDefault
 step bucket        ci  test_amazon.OneNode
 step py-library    ci  test_session test_values test_masking test_client test_worker test_spellings test_guide test_logins
 step node          ci

@@ -15,7 +15,7 @@ run_schedule() {
   alone simulator
 
   # These steps mostly wait. The lanes take about equally long, and keep fault injection and the browser apart.
-  side_by_side 'failpoints power-cuts teams console' 'commands processes rest enrolment' \
+  side_by_side 'failpoints power-cuts teams console' 'commands processes rest enrolment backups' \
     'handlers python launchers notices django bucket'
   # Each of these lanes needs a whole CPU, and the package's test limits the time until a first job runs.
   side_by_side package hosts

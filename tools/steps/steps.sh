@@ -173,6 +173,7 @@ step_console() { python_suite console; }
 step_handlers() { python_suite handlers; }
 step_notices() { python_suite notices; }
 step_enrolment() { python_suite enrolment; }
+step_backups() { python_suite backups; }
 step_teams() { python_suite teams; }
 step_bucket() { python_suite bucket; }
 step_alarms() { python_suite monitoring; }

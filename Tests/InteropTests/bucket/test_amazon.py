@@ -120,7 +120,7 @@ class OneNode(Fixture):
         self.moved(execution)
         node.stop()
         self.ctl("recover", "--data", node.data, "--yes")
-        self.cluster.start()
+        self.cluster.start().ctl("release", "--yes")
         self.assertEqual(lines(self.ctl("execution", "logs", execution)), LINES)
         self.ctl("execution", "delete", execution, "--yes")
         eventually("no object", lambda: not self.bucket.name(execution))

@@ -64,7 +64,7 @@ class Closed(Case):
     def test_a_local_process_cannot_act_as_a_node(self):
         node = self.found().nodes["n1"]
         channel = grpc.insecure_channel(node.address)
-        for method in "Join", "Propose", "Replicate", "SendSnapshot", "SendPulses":
+        for method in "Join", "Propose", "ShareKeys", "Replicate", "SendSnapshot", "SendPulses":
             with self.subTest(method), self.assertRaises(grpc.RpcError) as caught:
                 call = channel.stream_stream(f"/carillon.internal.v1.PeerService/{method}")
                 list(call(iter([b""]), timeout=10))
@@ -114,31 +114,6 @@ class Closed(Case):
         self.assertIn("access control is off", cluster.ctl("doctor", statuses=None))
         self.assertFalse((cluster.nodes["n1"].data / "pki").exists())
         self.assertNotIn("INSECURE", self.found().ctl("status"))
-
-
-class Restoring(Case):
-    def test_a_restored_cluster_is_closed_and_grows_with_or_without_the_old_keys(self):
-        cluster = self.found(1, "--workers", 1)
-        node = cluster.nodes["n1"]
-        self.ctl("secret", "set", "password", stdin="made-up")
-        self.ctl("job", "create", "a", "--secret", "password=P", "--command", 'test "$P" = made-up')
-        self.ctl("snapshot", "save", "backup")
-        node.stop()
-        old = node.data / "pki"
-        for kept in "*", "secret.key":
-            with self.subTest(kept):
-                node.data = self.folder / f"restored-{len(kept)}"
-                place = "--data", node.data, "--name", "n1", "--address", node.address
-                self.ctl("snapshot", "restore", "backup", *place)
-                (node.data / "pki").mkdir()
-                for file in old.glob(kept):
-                    shutil.copy(file, node.data / "pki")
-                cluster.start().ctl("release", "--yes")
-                self.ctl("run", "a", "--wait")
-                with self.assertRaisesRegex(Refused, "UNAUTHENTICATED"):
-                    API(node.address)("ListJobs")
-                self.voter(f"second-{len(kept)}", "n2").kill()
-                node.kill()
 
 
 class Logins(Case):

@@ -1,27 +1,15 @@
 """A ticket enrols one machine, whose key then decides what it may be."""
 
-import base64
-import glob
 import re
 import shutil
 import subprocess
 import time
+from datetime import datetime
 
 import grpc
 from fields.api import API, Refused, encoded
-from machines import Case
+from machines import Case, new_key, signed
 from nodes import BIN, Cluster, eventually
-
-
-def openssl(*words, given=b""):
-    command = ["openssl", *map(str, words)]
-    return subprocess.run(command, input=given, capture_output=True, check=True).stdout
-
-
-def new_key():
-    """Returns a private key in PEM format, and its SubjectPublicKeyInfo in Base64."""
-    key = openssl("ecparam", "-name", "prime256v1", "-genkey", "-noout")
-    return key, base64.b64encode(openssl("pkey", "-pubout", "-outform", "der", given=key)).decode()
 
 
 def ticket_in(command):
@@ -57,6 +45,20 @@ class Tickets(Case):
                 except Refused as refusal:
                     if refusal.args[0] == "RESOURCE_EXHAUSTED":
                         raise
+
+    def test_a_ticket_expires_after_an_hour(self):
+        self.found(fakes_time=True)
+        early, late = (self.ctl("worker", "join-command", name) for name in ("early", "late"))
+        self.set_clock("+55m")
+        self.machine("early", early).wait_until("it connects", lambda: self.workers() == ["early"])
+        self.set_clock("+61m")
+
+        def now():
+            job = self.objects("job", "create", f"j{time.monotonic_ns()}", "--command", "true")[0]
+            return datetime.fromisoformat(job["createTime"]).timestamp()
+
+        eventually("the cluster's clock follows", lambda: now() > time.time() + 3600)
+        self.assert_fails(self.machine("late", late), "expired")
 
     def test_a_ticket_is_not_sent_to_another_cluster(self):
         other = self.enterContext(Cluster(1, secure=True)).start()
@@ -123,15 +125,8 @@ class Workers(Case):
 class Nodes(Case):
     def join_as(self, pki, name, node):
         """Asks to join with a certificate that the CA's key has signed, and returns the error."""
-        key, _ = new_key()
-        (pki / "forged.key").write_bytes(key)
-        forged = openssl(
-            *("req", "-x509", "-key", pki / "forged.key", "-subj", f"/CN={name}"),
-            *("-CA", pki / "authority.pem", "-CAkey", pki / "authority.key"),
-            *("-addext", f"subjectAltName=URI:urn:carillon:node:{name}"),
-            *("-addext", "basicConstraints=CA:FALSE", "-addext", "extendedKeyUsage=clientAuth"),
-        )
-        tls = grpc.ssl_channel_credentials((pki / "authority.pem").read_bytes(), key, forged)
+        authority = (pki / "authority.pem").read_bytes()
+        tls = grpc.ssl_channel_credentials(authority, *signed(pki, name))
         call = grpc.secure_channel(node, tls).unary_unary("/carillon.internal.v1.PeerService/Join")
         with self.assertRaises(grpc.RpcError) as caught:
             call(bytes([10, len(name)]) + name.encode(), timeout=10)
@@ -154,8 +149,12 @@ class Nodes(Case):
 
         new.kill()
         home = {"HOME": str(self.folder / "home-old")}
-        rejoin = BIN / "clusterd", "--data", self.data("old"), "--rejoin"
-        with self.cluster.spawn("again", *rejoin, environment=home) as again:
+        # With only its credentials left, the replaced machine asks to join as a new member.
+        for part in self.data("old").iterdir():
+            if part.name != "pki":
+                shutil.move(part, self.folder / f"old-{part.name}")
+        start = BIN / "clusterd", "--data", self.data("old")
+        with self.cluster.spawn("again", *start, environment=home) as again:
             again.wait_for("this key is not enrolled for node 'n3'")
         for name in "n3", "n9":
             for node in first, second:
@@ -192,22 +191,7 @@ class Nodes(Case):
 
 class Renewal(Case):
     def test_certificates_renew_while_machines_run_and_after_years_without_power(self):
-        cluster = self.cluster = self.enterContext(Cluster(3, secure=True))
-        clock = cluster.directory / "clock"
-        clock.write_text("+0")
-        # libfaketime hides the arguments of the first program that loads it, hence the second `env`.
-        library = glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")[0]
-        self.prefix = "env", f"LD_PRELOAD={library}", "env"
-        for node in cluster.nodes.values():
-            node.prefix = self.prefix
-        cluster.environment |= {
-            "FAKETIME_TIMESTAMP_FILE": str(clock),
-            "FAKETIME_CACHE_DURATION": "1",
-            "FAKETIME_DONT_FAKE_MONOTONIC": "1",
-            "FAKETIME_FORCE_MONOTONIC_FIX": "0",
-            "CARILLON_CLOCK_GUARD": "false",
-        }
-        self.ctl, self.folder = cluster.start().ctl, cluster.directory
+        cluster = self.found(3, fakes_time=True)
         worker = self.worker("db1", "db1")
         places = [node.data for node in cluster.nodes.values()] + [self.data("db1")]
 
@@ -219,7 +203,7 @@ class Renewal(Case):
             )
 
         self.assertFalse(all_last(100))
-        clock.write_text("+40d")
+        self.set_clock("+40d")
         eventually("all have renewed", lambda: all_last(125), 60)
         for process in *cluster.nodes.values(), worker:
             process.wait_until(
@@ -230,7 +214,7 @@ class Renewal(Case):
 
         worker.kill()
         cluster.stop()
-        clock.write_text("+1100d")
+        self.set_clock("+1100d")
         cluster.start()
         worker.start()
         self.assert_runs("--on", "db1")
