@@ -128,6 +128,13 @@ PAYLOAD = encoded("[1, 2]")
 KEYS = "StateMachineTests/KeepingTests.swift:"
 EVENTS = "StateMachineTests/EventRetentionTests.swift:"
 ARCHIVE = "StateMachineTests/LogArchiveTests.swift:"
+DIRECTORY = Tested(
+    "InteropTests/backups/test_destinations.py:test_a_directory_gets_a_backup_daily_and_keeps_the_newest"
+)
+BUCKET = Tested(
+    "InteropTests/backups/test_destinations.py:test_a_large_backup_reaches_a_bucket_in_parts"
+)
+BACKUPS = {"destination": DIRECTORY, "keep": DIRECTORY, "region": BUCKET, "secret": BUCKET}
 SETTINGS = {
     "payload_bytes": Acts(4, then=trying("Enqueue", lambda w: {"job": w.job, "payload": PAYLOAD})),
     "result_bytes": Acts(4, then=reporting(result=PAYLOAD)),
@@ -169,6 +176,10 @@ SETTINGS = {
     "log_bucket.move_after": Tested(ARCHIVE + "logsMoveWhenDueAndTinyOnesNever"),
     "log_bucket.delete_inherited": Tested(
         ARCHIVE + "restoredClusterDeletesInheritedObjectsOnlyWhenTold"
+    ),
+    **under("backups", BACKUPS),
+    "backups.recovery_public_key": Tested(
+        "InteropTests/backups/test_restore.py:test_each_backup_opens_with_the_recovery_key_of_its_time"
     ),
     "audit_age": Tested(
         "StateMachineTests/AccessTableTests.swift:auditEventsHaveTheirOwnRetention"
@@ -369,6 +380,12 @@ method(
     "UpdateZones", lambda w: {}, {"bundle": Guards(encoded("x")), "validate_only": Tested(CLUSTER)}
 )
 method("CheckConsistency", lambda w: {}, {"full": Acts(True)})
+OTHER_KEY = Tested(
+    "InteropTests/backups/test_restore.py:test_a_request_cannot_have_the_keys_sealed_for_another_key"
+)
+method(
+    "CreateBackup", lambda w: {}, under("settings", BACKUPS | {"recovery_public_key": OTHER_KEY})
+)
 RELEASE = Tested("SchedulerTests/MakeUpTests.swift:aReleaseChoosesWhatIsMadeUp")
 method(
     "Release",
@@ -377,6 +394,9 @@ method(
         "rerun_running": Acts(),
         "validate_only": RELEASE,
         "loss_time": Tested("SchedulerTests/MakeUpTests.swift:runsUpToTheLossAreNotRepeated"),
+        "repeat_runs": Tested(
+            "InteropTests/backups/test_repeats.py:test_the_operator_can_ask_for_repeats"
+        ),
         **values("make_up", RELEASE, "NOTHING LATEST EACH"),
     },
 )

@@ -42,8 +42,10 @@ BINDS = "test_tickets.py:test_name_and_labels_belong_to_the_credential"
 REPLACES = "test_tickets.py:test_nodes_get_the_keys_and_a_replaced_or_removed_one_stays_out"
 POOLS = "test_tickets.py:test_a_pool_adds_general_workers_that_cannot_claim_a_host"
 LOGS_IN = "test_closed.py:test_a_worker_that_an_admin_starts_enrols_and_needs_the_login_only_once"
+IMPORTS = "test_authority.py:test_an_imported_ca_renews_and_enrols_without_a_restart"
 for name, prefix, test, fields in [
     ("Enrol", "", ENROLS, "ticket public_key hosts"),
+    ("ReplaceAuthority", "", IMPORTS, "private_key"),
     ("CreateToken", "token.machine.", BINDS, "kind=WORKER name labels ticket"),
     ("CreateToken", "token.machine.", REPLACES, "kind=NODE replaces_live_member"),
     ("CreateToken", "token.machine.", POOLS, "kind=POOL"),

@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from nodes import BIN, ROOT, Cluster, eventually
+from nodes import BIN, Cluster, eventually
 
 DENIED, MISSING = 77, 66
 CHOOSE = "echo db=prod >>$CARILLON_OUTPUT"
@@ -132,24 +132,14 @@ class Roles(unittest.TestCase):
 
     def last_backup(self):
         lines = self.cluster.ctl("doctor", "-o", "json", statuses=None).splitlines()
-        return next(f["finding"] for f in map(json.loads, lines) if f["check"] == "backup")
+        found = [one for one in map(json.loads, lines) if one["check"] == "backup"]
+        return next(one["finding"] for one in found if not one.get("node"))
 
-    def test_the_example_takes_and_rotates_backups_and_doctor_reports_them(self):
-        self.assertIn("no backup has been recorded", self.last_backup())
+    def test_the_backup_role_only_saves_backups_and_doctor_reports_them(self):
+        self.assertIn("on the nodes", self.last_backup())
         token = self.grant("backups", "backup")
-        self.ctl("job", "list", token=token, status=DENIED)
-        self.cluster.ctl("secret", "set", "backup/token", stdin=token)
-        folder = self.cluster.directory / "backups"
-        folder.mkdir()
-        for day in range(10, 24):
-            (folder / f"backup-200001{day}T000000Z.carillon").touch()
-        text = (ROOT / "cluster/examples/backup/backup.yaml").read_text()
-        text = text.replace("127.0.0.1:7600", self.cluster.endpoints)
-        file = self.cluster.directory / "backup.yaml"
-        file.write_text(text.replace("/var/backups/carillon", str(folder)))
-        self.ctl("job", "apply", "-f", file)
-        self.ctl("run", "cluster-backup", "--wait")
-        kept = sorted(folder.iterdir())
-        self.assertEqual((len(kept), kept[0].name), (14, "backup-20000111T000000Z.carillon"))
-        self.ctl("snapshot", "inspect", kept[-1])
-        eventually("the backup's record", lambda: "last backup was taken" in self.last_backup())
+        for words in ("job", "list"), ("backup", "create"):
+            self.ctl(*words, token=token, status=DENIED)
+        self.ctl("backup", "save", "saved", token=token)
+        self.ctl("backup", "inspect", "saved")
+        eventually("the backup's record", lambda: "last backup was saved" in self.last_backup())

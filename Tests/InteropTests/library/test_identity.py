@@ -170,7 +170,7 @@ class RealClusters(LearnedAddress):
 
         self.node.kill()
         self.own.ctl("recover", "--data", self.node.data, "--yes")
-        self.own.start()
+        self.own.start().ctl("release", "--yes")
         self.learned.lead_to(self.node.port)
         self.all_log("now leads to cluster")
         self.all_work()

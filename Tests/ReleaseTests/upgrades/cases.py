@@ -589,6 +589,12 @@ CONSOLE: list[Case] = [
     ("AccessService.SignOut", "FIELD_INVALID", {}),
     # This cluster has no CA of its own.
     ("AccessService.Enrol", "FIELD_INVALID / UNIMPLEMENTED", {"ticket": "t-~"}),
+    ("AccessService.ReplaceAuthority", "FIELD_INVALID / UNIMPLEMENTED", {}),
+    ("MaintenanceService.CreateBackup", "FIELD_INVALID / UNIMPLEMENTED", {
+        "settings": {"destination": "/missing-~"}}),
+    ("ClusterService.Release", " / UNIMPLEMENTED", {"repeat_runs": True}),
+    ("SettingsService.UpdateSettings", " / UNIMPLEMENTED", {
+        "validate_only": True, "settings": {"backups": {"keep": 7}}}),
     ("AccessService.CreateBinding", "", {"binding": {"principal": "lead-~", "role": "APPROVER"}}),
     ("AccessService.CreateBinding", "", {"binding": {"principal": "desk-~", "role": "RUNNER"}}),
     ("AccessService.CreateBinding", "FIELD_INVALID", {"binding": {

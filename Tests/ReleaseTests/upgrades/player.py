@@ -27,10 +27,15 @@ UNKEYED = {
     "ClusterService.MoveMember",
     "MaintenanceService.SetLogLevel",
     "MaintenanceService.Compact",
+    "MaintenanceService.CreateBackup",
 }
 MALFORMED = b"\x0a\xff"
 # The previous release lacks these.
-NEW_METHODS = {"AccessService.Enrol"}
+NEW_METHODS = {
+    "AccessService.Enrol",
+    "AccessService.ReplaceAuthority",
+    "MaintenanceService.CreateBackup",
+}
 
 
 class Call(NamedTuple):

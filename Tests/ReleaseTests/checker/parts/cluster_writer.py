@@ -87,7 +87,8 @@ apply_modules()
 # A member leaves for good, and returns as another.
 ctl("member remove n3 --yes")
 nodes[2].wait(60)
-nodes[2].start("--rejoin")
+shutil.rmtree(nodes[2].data)
+nodes[2].start()
 wait_until_ready()
 
 ctl("snapshot save backup.carillon --force")
