@@ -9,6 +9,7 @@ from containers import EXAMPLE, SEARCH_FOR_KEYS, Cluster, DockerTest
 from engines import BOX, IMAGE, new_directory, output, run, until
 
 NODES = ["n1", "n2", "n3"]
+PKI = "/var/lib/carillon/data/pki"
 
 
 class Compose(DockerTest):
@@ -49,7 +50,7 @@ class Compose(DockerTest):
     def test_no_job_can_read_a_token_or_a_key(self):
         self.up()
         self.assertEqual(self.cluster.run_command(SEARCH_FOR_KEYS), "7600 found: /tmp/planted\n")
-        key = self.compose("exec", "n1", "cat", "/var/lib/carillon/data/pki/recovery.key").stdout
+        key = self.compose("exec", "n1", "cat", f"{PKI}/recovery.key").stdout
         self.assertRegex(key, r"clr_[0-9a-f]{64}")
 
         self.cluster.control("secret", "set", "word", input="sesame-1234")
@@ -113,6 +114,7 @@ class Compose(DockerTest):
                     self.compose("up", "--wait", node)
                     updated = [name for name in NODES if self.is_updated(name)]
                     self.assertEqual(updated, NODES[: NODES.index(node) + 1])
+                self.compose("up", "token")
                 # This outlasts both a worker's default drain and Docker's default timeout.
                 long_job = self.cluster.start("echo begun; sleep 35")
                 self.cluster.await_log(long_job, "begun")
@@ -137,10 +139,11 @@ class Compose(DockerTest):
 
     def test_the_founder_creates_no_second_cluster_after_losing_its_volume(self):
         self.up()
+        self.cluster.control("secret", "set", "word", input="sesame-1234")
         self.cluster.control("job", "create", "kept", "--command", "true")
         # This is the worst moment, because no node can tell the founder that a cluster exists.
         self.compose("kill", *NODES)
-        self.compose("rm", "--force", "n1")
+        self.compose("rm", "--force", "n1", "token")
         run("docker", "volume", "rm", "carillon_n1")
         self.compose("up", "--detach", "--no-deps", "n1")
         until("the founder waits", lambda: "before founding" in self.compose("logs", "n1").stdout)
@@ -151,3 +154,7 @@ class Compose(DockerTest):
         self.up()
         self.assertEqual(self.foundings(), 0)
         self.assertEqual(self.through("localhost:7601").names("job"), ["kept"])
+        # The founder must drop the keys that it had made for the cluster that it did not create.
+        self.assertNotIn("recovery.key", self.compose("exec", "n1", "ls", PKI).stdout)
+        self.cluster.control("leader", "transfer", "n1")
+        self.cluster.run_command('test "$WORD" = sesame-1234', "--secret", "word=WORD")

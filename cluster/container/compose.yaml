@@ -35,6 +35,7 @@ x-environment: &environment
   CARILLON_CONSOLE_HOSTS: localhost
   CARILLON_INSECURE: ${CARILLON_INSECURE:-false}
   CARILLON_TLS_DIRECTORY: /etc/carillon/tls
+  CARILLON_TLS_RENEWED_ELSEWHERE: "true"
   CARILLON_KEY_FILE: /etc/carillon/tls/secret.key
   CARILLON_KEY_FILE_OPTIONAL: "true"
   # Used by clusterctl inside the container.

@@ -102,7 +102,14 @@ data:
     [ $enabled = yes ] || [ "$ACCESS_CONTROL" = true ] || exit 0
 
     if [ $valid = no ]; then
-      if [ $enabled = yes ]; then token_from_node; else clusterctl access grant admin admin --days 3650 --output name; fi >token
+      if [ $enabled = no ]; then
+        clusterctl access grant admin admin --days 3650 --output name >token
+      else
+        token_from_node >token
+        # The founder's token may have been revoked. Its file is gone now, so the second call creates another.
+        check token
+        [ $valid = yes ] || token_from_node >token
+      fi
       save admin <token
     fi
     if [ "$ACCESS_CONTROL" != true ]; then
@@ -311,7 +318,7 @@ spec:
         app.kubernetes.io/name: carillon
         app.kubernetes.io/component: admin
       annotations:
-        checksum/scripts: 1ee12e23ddee03ddbc7771c951fa0a593ed3bdd7c80720da74071a7cdc602b1b
+        checksum/scripts: 5f606c2e701ec0641ad389eb04de3af03d897d7065b7f82ec5419677254437da
     spec:
       serviceAccountName: carillon-admin
       automountServiceAccountToken: true

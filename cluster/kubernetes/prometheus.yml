@@ -9,9 +9,9 @@ rule_files:
 scrape_configs:
   - job_name: carillon
     scrape_interval: 15s
-    # Mount the entry "token" of the Secret carillon-metrics-token here.
     authorization:
-      credentials_file: /etc/prometheus/secrets/carillon-metrics-token/token
+      # Paste the entry "token" of the Secret carillon-metrics-token, or mount it and use credentials_file instead.
+      credentials: TOKEN
     static_configs:
       - targets:
           - carillon-0.carillon-nodes.carillon.svc:7690

@@ -124,6 +124,9 @@ spec:
               value: /etc/carillon/tls/$(CARILLON_NAME).certificate.pem
             - name: CARILLON_TLS_KEY
               value: /etc/carillon/tls/$(CARILLON_NAME).key.pem
+            # After `cert import`, a node with a new volume would need a ticket, so doctor must not advise it.
+            - name: CARILLON_TLS_RENEWED_ELSEWHERE
+              value: "true"
             - name: CARILLON_KEY_FILE
               value: /etc/carillon/{{ if $keySecret }}keys{{ else }}tls{{ end }}/secret.key
             {{- if not .Values.secretKey.secretName }}
