@@ -217,7 +217,7 @@ class Story(unittest.TestCase):
 
     def replace_with_one_command(self):
         self.switch_off_as_leader("n3")
-        self.boot("spare")
+        self.boot("spare").sh("hostname n3")
         self.nodes["n3"] = self.nodes.pop("spare")
         (command,) = manual("Replacing a machine")
         self.assertEqual(len(command.splitlines()), 1)
@@ -264,9 +264,13 @@ class Story(unittest.TestCase):
 
     def lose_all_five_machines(self, hosts):
         """Nothing remains but the recovery key and the backups that the cluster has sent by itself."""
+        # A run is in progress during the backup, and must not block its schedule afterwards.
+        for machine in self.machines:
+            machine.write("/srv/slow", "")
         self.admin("""clusterctl job create reads --secret db/password=P \
-              --command 'echo "$P" >>/srv/ledger'
+              --command 'echo "$P" >>/srv/ledger; while [ -e /srv/slow ]; do sleep 1; done'
             clusterctl schedule create reads --job reads --every 5s""")
+        until("a run is in progress", lambda: self.ledger()[PASSWORD])
         earlier = set(self.network.backups.glob("*.carillon"))
         self.advance_clocks(2)
 
@@ -282,11 +286,7 @@ class Story(unittest.TestCase):
         (block,) = manual("Restoring a backup")
         self.assertLessEqual(len(block.splitlines()), 5)
         self.assertNotRegex(block, r"[;&<>]|\bs?cp\b")
-        self.say(
-            self.admin(
-                f"echo {self.key} | {block.replace('monday.carillon', max(new_backups()).name)}"
-            )
-        )
+        self.admin(f"echo {self.key} | {block.replace('monday.carillon', max(new_backups()).name)}")
         until("the schedule runs with its secret", lambda: self.ledger()[PASSWORD] >= 3, 180)
         self.await_voters(3)
         self.say("five commands have restored the cluster")
