@@ -592,7 +592,7 @@ CONSOLE: list[Case] = [
     ("AccessService.ReplaceAuthority", "FIELD_INVALID / UNIMPLEMENTED", {}),
     ("MaintenanceService.CreateBackup", "FIELD_INVALID / UNIMPLEMENTED", {
         "settings": {"destination": "/missing-~"}}),
-    ("ClusterService.Release", " / UNIMPLEMENTED", {"repeat_runs": True}),
+    ("ClusterService.Release", " / UNIMPLEMENTED", {"rerun_running": True, "repeat_runs": True}),
     ("SettingsService.UpdateSettings", " / UNIMPLEMENTED", {
         "validate_only": True, "settings": {"backups": {"keep": 7}}}),
     ("AccessService.CreateBinding", "", {"binding": {"principal": "lead-~", "role": "APPROVER"}}),
