@@ -87,8 +87,8 @@ class SingleNode(DockerTest):
 
         node = self.start(volume)
         self.assertEqual(self.anonymous_status(node), "401")
-        self.assertEqual(inside(node).names("host"), ["n1"])
         inside(node).run_command('test "$KEPT" = value', "--secret", "kept=KEPT")
+        self.assertEqual(inside(node).names("host"), ["n1"])
 
     def test_a_lost_login_is_replaced_at_the_next_start(self):
         node = self.start(self.new_volume())
