@@ -54,8 +54,9 @@ struct Authority: Sendable {
     }
   }
 
-  /// Returns the certificate of a CA with another key, and the same CA as this one signs it. The name stays,
-  /// because only then does the second certificate not count toward a path's length (RFC 5280, section 6.1.4).
+  /// Returns the certificate of a CA with another key, and the same CA as this one signs it. The name
+  /// stays, because only then does the second certificate not count toward a path's length (RFC 5280,
+  /// section 6.1.4).
   func successor(with next: PrivateKey, days: Int, at now: Instant) throws(CertificateProblem)
     -> (own: ParsedCertificate, link: ParsedCertificate)
   {

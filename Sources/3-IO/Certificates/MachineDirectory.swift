@@ -14,13 +14,15 @@ public struct MachineDirectory: Hashable, Sendable {
     case certificate = "certificate.pem"
     case key = "key.pem"
     case secretKeys = "secret.key"
-    /// The record that the machine keeps for its later starts. It is written last, and marks it as enrolled.
+    /// The record that the machine keeps for its later starts. It is written last, and marks it as
+    /// enrolled.
     case record = "machine.json"
     /// The founder's token, if it has not been saved as a login.
     case adminToken = "admin.token"
     /// A new cluster's recovery key, until the founder has taken it away.
     case recoveryKey = "recovery.key"
-    /// The hash of the founder's token. A node serves no call until it has enabled access control with it.
+    /// The hash of the founder's token. A node serves no call until it has enabled access control with
+    /// it.
     case founding
   }
 

@@ -59,7 +59,8 @@ package final class BucketClient {
   }
 
   /// Uploads a large object in parts, and reads it back. The object appears only once it is complete.
-  /// - Parameter next: returns the next part, which has at least 5 MiB unless it is the last, and then nil.
+  /// - Parameter next: returns the next part, which has at least 5 MiB unless it is the last, and then
+  ///   nil.
   package func put(_ name: String, parts next: () throws -> Bytes?) throws {
     let started = try send("POST", name + "?uploads=", body: [], isPost: true)
     guard let id = Self.element("UploadId", in: started.body) else {

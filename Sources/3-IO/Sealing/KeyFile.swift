@@ -34,8 +34,8 @@ public struct KeyFile: Sendable {
     ]
   }
 
-  /// Returns a node's key file with the keys that follow its last one in another node's file. Earlier keys
-  /// are not copied, so a key that was deleted after a rotation does not return.
+  /// Returns a node's key file with the keys that follow its last one in another node's file. Earlier
+  /// keys are not copied, so a key that was deleted after a rotation does not return.
   public static func merging(_ other: Bytes, into own: Bytes) -> Bytes {
     func keys(_ file: Bytes) -> [Bytes] {
       file.split(separator: UInt8(ascii: "\n")).map(keyText).filter {

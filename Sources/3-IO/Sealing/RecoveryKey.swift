@@ -2,8 +2,8 @@ import Crypto
 import FoundationEssentials
 public import Units
 
-/// The key that opens the private keys in a backup. The cluster has only its public half, so the nodes can
-/// seal their keys but cannot reveal the recovery key.
+/// The key that opens the private keys in a backup. The cluster has only its public half, so the nodes
+/// can seal their keys but cannot reveal the recovery key.
 public struct RecoveryKey: Sendable {
   private let secret: ContentHash
 
@@ -37,7 +37,8 @@ public struct RecoveryKey: Sendable {
     try? .init(rawRepresentation: secret.bytes)
   }
 
-  /// Encrypts with HPKE (RFC 9180). The result is the public key, the encapsulated key and the ciphertext.
+  /// Encrypts with HPKE (RFC 9180). The result is the public key, the encapsulated key and the
+  /// ciphertext.
   public static func seal(_ content: Bytes, for publicKey: String) throws(KeyProblem) -> Bytes {
     let recipient = ContentHash(text: publicKey)?.bytes ?? []
     do {

@@ -6,8 +6,8 @@ internal import NIOPosix
 internal import Units
 
 extension Address {
-  /// Whether a node of the cluster runs at this address. The question needs no credentials and contains no
-  /// secret, so it accepts whichever CA the server presents. A node that presents none counts too.
+  /// Whether a node of the cluster runs at this address. The question needs no credentials and contains
+  /// no secret, so it accepts whichever CA the server presents. A node that presents none counts too.
   package func isNode(of cluster: String) async -> Bool {
     let loop = MultiThreadedEventLoopGroup.singleton.any()
     guard await [self].isAnyListening(on: loop) else { return false }

@@ -100,7 +100,8 @@ struct Enrolment {
   }
 
   /// Replaces a worker's certificate if it is due. An expired one is replaced too.
-  /// - Parameter checksAuthority: whether to ask even if it is not due, because the CA may have been replaced.
+  /// - Parameter checksAuthority: whether to ask even if it is not due, because the CA may have been
+  ///   replaced.
   func renewIfDue(checksAuthority: Bool = false) async throws {
     let own = try? ParsedCertificate.all(inPEM: directory.read(.certificate) ?? [], of: "").first
     let isDue = own.map { MachineDirectory.isDue($0, at: HostFiles.wallClock()) } ?? true

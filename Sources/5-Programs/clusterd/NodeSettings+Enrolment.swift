@@ -33,7 +33,8 @@ extension NodeSettings {
     return count == 1 && !options.isInsecure && options.listen.isLoopback ? .upgraded : nil
   }
 
-  /// Decides whether the node uses the cluster's own CA, and then takes its files from the machine's directory.
+  /// Decides whether the node uses the cluster's own CA, and then takes its files from the machine's
+  /// directory.
   mutating func useMachineDirectory(_ reader: SettingReader, hasTicket: Bool) throws(UsageFailure) {
     let directory = MachineDirectory(data: Daemon.absolute(options.dataDirectory))
     let isEnrolled = directory.has(.certificate) || directory.has(.record)

@@ -100,6 +100,28 @@ import Units
     #expect(node.machine.totals.deadLetters == (repeats ? 0 : 1))
   }
 
+  @Test(arguments: [false, true])
+  func aReleaseDoesNotWaitForAWorkerThatHasNotReturned(isQuick: Bool) throws {
+    var node = SingleNode()
+    _ = node.job("once") {
+      $0.retry = RetryPolicy(retries: 0, onLost: .fail)
+      $0.timeouts = Timeouts(attempt: .hours(9), withoutContact: .hours(1))
+    }
+    let (id, session) = (try node.newExecution("once"), node.session())
+    #expect(node.dispatch([session]).count == 1)
+    let recover = RecoverCommand(
+      .restore, from: ClusterID(high: 4, low: 5), index: LogIndex(77), term: Term(1),
+      member: MemberRecord(node: NodeID(4), name: "n4", address: "x:4"), done: .epoch, note: "",
+      holds: true)
+    node.apply([Command(CommandHeader(.recover), body: recover.encoded())])
+    let lost = SessionLostCommand(session: session, term: node.term).encoded()
+    if !isQuick { _ = node.propose(.sessionLost, lost, after: .seconds(15)) }
+    #expect(node.finished(id) == nil)
+    #expect(node.send(.release, ReleaseRequest(rerunRunning: true)).isSuccess)
+    if isQuick { _ = node.propose(.sessionLost, lost, after: .seconds(15)) }
+    #expect(node.finished(id)?.reason == "ATTEMPT_LOST")
+  }
+
   @Test func heldClusterGrantsNothingUntilReleased() throws {
     var node = try RecoverTests.recovered(holds: true)
     let session = node.session()

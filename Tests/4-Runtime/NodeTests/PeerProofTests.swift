@@ -33,9 +33,9 @@ struct PeerProofTests {
     "a node with certificates lets nobody join in plain text from another machine",
     arguments: [
       (encrypted, newcomer, nil), (encrypted, member, nil), (encrypted, founder, nil),
-      (client, newcomer, "--node n2=HOST"), (client, member, "--node n2=HOST"),
-      (client, founder, "--node NAME=HOST"),
-      (plain, newcomer, "--node n2=HOST"), (plain, unprintable, "--node NAME=HOST"),
+      (client, newcomer, "join-command n2"), (client, member, "join-command n2"),
+      (client, founder, "join-command NAME"),
+      (plain, newcomer, "join-command n2"), (plain, unprintable, "join-command NAME"),
       (plain, member, nil), (plain, founder, nil), (local, newcomer, nil),
     ] as [(PeerProof, Internal.JoinRequest, String?)])
   func joining(proof: PeerProof, request: Internal.JoinRequest, words: String?) {

@@ -221,7 +221,7 @@ struct UnreadableDataTests {
         let text = end?.description ?? "started"
         #expect(end?.code == .data, "\(damage): \(text)")
         #expect(text.contains("nothing was moved"), "\(damage): \(text)")
-        #expect(text.contains("clusterctl snapshot restore"), "\(damage): \(text)")
+        #expect(text.contains("clusterctl backup restore"), "\(damage): \(text)")
         #expect(text.contains("only voter") == isNoted, "\(damage): \(text)")
       }
       let after = Directory.names(options.dataDirectory)

@@ -39,7 +39,7 @@ extension NodeHost {
     try await Client.connect(to: nodes.map(\.address), on: group.next())
   }
 
-  /// Saves a backup as `clusterctl snapshot save` does.
+  /// Saves a backup as `clusterctl backup save` does.
   @discardableResult
   func save(
     _ file: String, from client: Client, rate: UInt64 = 0

@@ -244,7 +244,7 @@ import Units
     expect(["n1/certificate warning"], saying: "in 30 days") {
       $0.certificate.inUse[0].end = now + .hours(720)
     }
-    expect(["n1/certificate bad"], saying: "cert renew") {
+    expect(["n1/certificate bad"], saying: "cert import") {
       $0.certificate.inUse[0].end = now + .hours(168)
     }
     expect(["n1/certificate bad"], saying: "expired on") { $0.certificate.inUse[0].end = now }

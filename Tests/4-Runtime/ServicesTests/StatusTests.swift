@@ -40,7 +40,7 @@ import Units
   "the status warns about a certificate during the 30 days before it expires",
   arguments: [
     (TimeSpan.hours(24 * 30 + 1), nil),
-    (.hours(24 * 30), "expires in 30 days, on 2026-03-01: run 'clusterctl cert renew pki n1'"),
+    (.hours(24 * 30), "expires in 30 days, on 2026-03-01: renew it with its issuer"),
     (.hours(47), "expires in 1 day, on 2026-03-01"),
     (.hours(1), "expires within a day, on 2026-03-01"),
     (.zero, "expired on 2026-03-01"), (.hours(-100), "expired on 2026-03-01"),

@@ -55,7 +55,11 @@ struct Substitution {
     ("/apparmor-profile", " flags="), ("/postinst", "clusterd /proc/"),
     ("/secrets.proto", "job backup"), ("/quickstart", "clusterd clusterctl"),
     ("/performance.md", "clusterd clusterctl"), ("/0020-founding.md", "cluster init"),
-    ("/alarms.md", "event loop blocked"), ("/disks.md", "snapshot rejected"),
+    ("/alarms.md", "event loop blocked"),
+    // That step runs release 0.6.0, and the others name a container or a process.
+    ("/install.md", "clusterctl snapshot restore"), ("/access", "clusterd -- sh"),
+    ("/admin.yaml", "clusterd -- sh"),
+    ("/carillon-node-and-worker", "clusterd ]"),
   ]
 
   private static var jobFlags: [String] {

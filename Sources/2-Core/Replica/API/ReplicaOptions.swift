@@ -92,7 +92,8 @@ public struct ReplicaLimits: Hashable, Sendable {
   /// The number of entries between two digests that voters compare.
   public var digestInterval: UInt64 = 1_024
 
-  /// Whether the machine version of an existing cluster rises only just after `ReplicaInput.consentToRaise`.
+  /// Whether the machine version of an existing cluster rises only just after
+  /// `ReplicaInput.consentToRaise`.
   public var awaitsConsentToRaise = false
 
   public init() {}

@@ -483,8 +483,8 @@ public struct VersionRule: Sendable {
   public static let omissionKeepsDisabled = VersionRule(since: .v13)
   /// A credential can belong to a machine, and a ticket enrols a machine's key.
   public static let enrolment = VersionRule(since: .v13)
-  /// The settings name a destination and a recovery key for backups, and a released cluster does not repeat
-  /// the runs that its predecessor may have started.
+  /// The settings name a destination and a recovery key for backups, and a released cluster does not
+  /// repeat the runs that its predecessor may have started.
   public static let backups = VersionRule(since: .v13)
   /// A worker with the label `only-selected=true` takes only the jobs that select it.
   static let onlySelectedWorkers = VersionRule(since: .v13)

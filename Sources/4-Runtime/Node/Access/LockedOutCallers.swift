@@ -1,7 +1,7 @@
 public import Units
 
-/// The hosts whose calls without credentials this node has refused since the cluster closed itself. A program
-/// that runs once a month is missing from the report that the operator saw before the upgrade.
+/// The hosts whose calls without credentials this node has refused since the cluster closed itself. A
+/// program that runs once a month is missing from the report that the operator saw before the upgrade.
 public struct LockedOutCallers: Sendable {
   private var hosts: [String: (last: Instant, method: String)] = [:]
 

@@ -115,8 +115,8 @@ extension Node {
       """)
   }
 
-  /// Asks the members that are not connected whether `recover` has made a new cluster of them. A majority that
-  /// was only cut off would otherwise go on running every job beside that cluster.
+  /// Asks the members that are not connected whether `recover` has made a new cluster of them. A
+  /// majority that was only cut off would otherwise go on running every job beside that cluster.
   private func lookForSuccessor() {
     for member in configuration.configuration.members
     where member.id != id && peers.inbound[member.id] == nil {

@@ -21,8 +21,8 @@ struct KeySharing {
   var checkedClients: Set<[ParsedCertificate]> = []
 }
 
-/// Gives every node the key of the cluster's CA and the keys for secrets. The leader and each follower ask
-/// each other, and keep what is newer, so no change depends on a node being up at the time.
+/// Gives every node the key of the cluster's CA and the keys for secrets. The leader and each follower
+/// ask each other, and keep what is newer, so no change depends on a node being up at the time.
 extension Node {
   private var sharesKeys: Bool { !options.isInsecure && options.tls?.allowsPlaintext == false }
   private var keyDigest: Bytes { ContentHash(of: keyWatch.files.encoded()).bytes }
@@ -117,7 +117,8 @@ extension Node {
     var received = responses.values.compactMap(\.keys)
     if isLeading, isComplete {
       enrolMembers(responses)
-      // An upgraded cluster may have no key for secrets. Every member has said so, or two keys could arise.
+      // An upgraded cluster may have no key for secrets. Every member has said so, or two keys could
+      // arise.
       if options.ownsKeyFile, (received + [keyWatch.files]).allSatisfy(\.secrets.isEmpty),
         readMachine({ $0.secretKeys.isEmpty }) == true
       {

@@ -20,7 +20,8 @@ struct CertificateWatch: Sendable {
   private(set) var candidate: CertificateSet?
   /// Whether every user on this host can read the private key.
   private(set) var isKeyExposed = false
-  /// Set while the cluster's own CA issues this node's certificate. An import sets it while the node runs.
+  /// Set while the cluster's own CA issues this node's certificate. An import sets it while the node
+  /// runs.
   private(set) var ownHosts: [String]?
   /// That CA, once the node has its key.
   private(set) var authority: OwnAuthority?

@@ -13,7 +13,8 @@ public struct NodeTLS: Hashable, Sendable {
   /// Set if the node starts with the cluster's own CA, and renews its certificate for these hosts.
   public var ownHosts: [String]?
 
-  /// Whether another program renews the node's certificate, so that `doctor` need not ask for the CA's key.
+  /// Whether another program renews the node's certificate, so that `doctor` need not ask for the CA's
+  /// key.
   public var isRenewedElsewhere = false
 
   public init(files: CertificateFiles) { self.files = files }

@@ -19,7 +19,7 @@ struct AccessService {
       if request.token?.machine?.ticket == true, !node.hasOwnAuthority {
         throw .field(
           "token.machine.ticket", .fieldInvalid,
-          "this cluster does not have its CA's key, so it cannot issue tickets: see 'clusterctl cert import'"
+          "this cluster lacks its CA's key, so it cannot issue tickets: see 'clusterctl cert import'"
         )
       }
       return Command(try context.header(.createToken, call, Method.createToken), body: call.request)

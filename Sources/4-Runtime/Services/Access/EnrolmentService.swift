@@ -6,8 +6,8 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// Implements `ReplaceAuthority` and `Enrol`. The callers of `Enrol` are not authenticated, so only a valid
-/// ticket reaches the log.
+/// Implements `ReplaceAuthority` and `Enrol`. The callers of `Enrol` are not authenticated, so only a
+/// valid ticket reaches the log.
 final class EnrolmentService {
   private let node: Node
   /// The calls that this node has received from each host since `countedSince`.

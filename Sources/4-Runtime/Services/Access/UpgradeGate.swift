@@ -6,8 +6,8 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// Lets the leader raise the machine version once it has a backup, and closes an open cluster. Neither can be
-/// undone, so both wait, with an alert, while they would do harm.
+/// Lets the leader raise the machine version once it has a backup, and closes an open cluster. Neither
+/// can be undone, so both wait, with an alert, while they would do harm.
 final class UpgradeGate {
   private let node: Node
   private let backups: BackupKeeper

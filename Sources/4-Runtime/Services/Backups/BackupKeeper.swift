@@ -87,7 +87,7 @@ final class BackupKeeper {
     guard let place: any BackupPlace = isLocal ? ownDirectory : try destination(settings) else {
       throw Failure(
         .failedPrecondition, .fieldInvalid,
-        "\(node.options.name) keeps no backups, and the cluster has no destination: run 'clusterctl backup setup'"
+        "\(node.options.name) keeps no backups, and has no destination: run 'clusterctl backup setup'"
       )
     }
     node.auditLater(call)

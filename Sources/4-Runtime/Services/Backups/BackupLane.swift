@@ -6,8 +6,8 @@ internal import Node
 internal import Storage
 internal import Units
 
-/// Takes backups for one place, one at a time. The node's disk and the destination each have a lane, so that
-/// a destination that hangs does not stop the local backups.
+/// Takes backups for one place, one at a time. The node's disk and the destination each have a lane, so
+/// that a destination that hangs does not stop the local backups.
 final class BackupLane {
   typealias Outcome = Result<CreateBackupResponse, BackupProblem>
 
@@ -30,7 +30,8 @@ final class BackupLane {
   /// Forgets what this lane knows, because its place has changed.
   func reset() { (lastCheck, names, problem, sharesDisk) = (.epoch, [], nil, false) }
 
-  /// Looks at the place every hour, or sooner after a failure, and takes a backup if the newest is a day old.
+  /// Looks at the place every hour, or sooner after a failure, and takes a backup if the newest is a
+  /// day old.
   func check(_ place: () throws -> any BackupPlace, then stored: @escaping () -> Void = {}) {
     let (now, pause) = (node.wallClock, TimeSpan.minutes(problem == nil ? 60 : 10))
     guard busySince == nil, now >= lastCheck + pause || now < lastCheck else { return }

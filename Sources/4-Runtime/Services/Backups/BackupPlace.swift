@@ -5,7 +5,8 @@ internal import Journal
 internal import Storage
 internal import Units
 
-/// A place that stores backups. Its methods block, possibly for long, so they run on a thread of their own.
+/// A place that stores backups. Its methods block, possibly for long, so they run on a thread of their
+/// own.
 protocol BackupPlace: Sendable {
   /// The path of the directory, or the URL of the bucket.
   var location: String { get }

@@ -1,7 +1,7 @@
 internal import Units
 
-/// The backups of one cluster in one place, and the rules for which to take and which to delete. The names
-/// contain the time, so the rules need no other record, and hold for a new leader too.
+/// The backups of one cluster in one place, and the rules for which to take and which to delete. The
+/// names contain the time, so the rules need no other record, and hold for a new leader too.
 struct BackupShelf: Sendable {
   /// A backup older than this is not recent.
   static let maxAge = TimeSpan.hours(48)

@@ -64,8 +64,8 @@ final class MachineBinding {
     throw refusal("another machine is connected as '\(machine.name)': if this is a copy, \(remedy)")
   }
 
-  /// Returns the host that a worker with a plain token claims to be, if `join-command` has given that host
-  /// its own credential. Tokens from release 0.6.0 name their host only in their principal.
+  /// Returns the host that a worker with a plain token claims to be, if `join-command` has given that
+  /// host its own credential. Tokens from release 0.6.0 name their host only in their principal.
   private static func foreignHost(in hello: Hello, of call: NodeCall, on node: Node) -> String? {
     let caller = call.requester.principal
     guard !caller.rights.hasEverywhere(.admin), !caller.name.hasPrefix(BuiltInPrincipal.node(""))

@@ -67,7 +67,7 @@ enum FailpointTrigger: Hashable, Sendable {
   case repair
   /// At the start with state, or an identity, that cannot be read.
   case aside
-  /// In `clusterctl snapshot save`, and in `restore`.
+  /// In `clusterctl backup save`, and in `restore`.
   case save
   case restore
 }

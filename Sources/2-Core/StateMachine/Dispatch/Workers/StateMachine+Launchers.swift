@@ -47,7 +47,9 @@ extension StateMachine {
 
   /// Returns how long the cluster keeps the attempt's lease after its session's time to live.
   func leaseExtension(of slot: Int32) -> TimeSpan {
-    guard usesLauncher(slot) else { return rules(of: slot).withoutContact }
+    guard usesLauncher(slot) else {
+      return isLeftBehind(slot) ? .zero : rules(of: slot).withoutContact
+    }
     return executions[slot].launch?.endsWithin.map { rules(of: slot).withoutContact + $0 }
       ?? .hours(100 * 365 * 24)
   }

@@ -14,8 +14,8 @@ public struct RestoreRecord: Hashable, Sendable {
   /// The lost cluster has run the times before this one. The epoch if no loss time was given.
   var lossEnd = Instant.epoch
 
-  /// The time from the backup until the lost cluster has certainly stopped. It may have started the runs that
-  /// were due by then. Nil if they are repeated.
+  /// The time from the backup until the lost cluster has certainly stopped. It may have started the
+  /// runs that were due by then. Nil if they are repeated.
   var doubt: ClosedRange<Instant>?
 
   /// Runs scheduled before this time never count as merely late.

@@ -90,11 +90,30 @@ extension StateMachine {
       restore.write(&output)
     }
     endHold(since: since, command, &output)
+    if version.follows(.backups) {
+      for session in sessions.sessions.filter({ $0.silentSince != nil }).map(\.id)
+      where entry.room > 1_024 {
+        _ = loseSession(SessionLostCommand(session: session, term: term), &output)
+      }
+    }
     return .success(output.wantsAnswers ? response.encoded() : [])
   }
 
-  /// Turns an execution that is about to start into a dead letter if the lost cluster may have run it, and
-  /// nobody has said that it can be repeated. Deciding this late also covers the later steps of a flow.
+  /// Whether an attempt began before a release, and its worker has not returned by then. Waiting for that
+  /// worker would hold up the job's schedules, although the attempt is as old as the backup.
+  func isLeftBehind(_ slot: Int32) -> Bool {
+    let released = notificationState.watches.released
+    guard executions[slot].granted < released, version.follows(.backups), heldSince == nil else {
+      return false
+    }
+    // A worker counts as silent only after its time to live, which may end after a quick release.
+    let silent = sessions.index(of: executions[slot].session).flatMap { sessions[$0].silentSince }
+    return silent ?? time <= released + settings.ttl + settings.killGracePeriod + .seconds(30)
+  }
+
+  /// Turns an execution that is about to start into a dead letter if the lost cluster may have run it,
+  /// and nobody has said that it can be repeated. Deciding this late also covers the later steps of a
+  /// flow.
   mutating func failIfInDoubt(_ slot: Int32, _ output: inout ApplyOutput) -> Bool {
     guard let doubt = restore.doubt else { return false }
     var top = slot
