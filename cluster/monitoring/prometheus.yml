@@ -1,5 +1,5 @@
-# An example Prometheus configuration. Start every node with `--metrics ADDRESS`
-# (see docs/operate/monitoring.md).
+# An example Prometheus configuration. Start every node with `--metrics ADDRESS` and `--metrics-token-file FILE`,
+# and replace TOKEN with the token in that file (see docs/operate/monitoring.md).
 global:
   scrape_interval: 15s
   evaluation_interval: 15s
@@ -13,10 +13,12 @@ rule_files:
 # Use one job per cluster, and list all of its nodes. The rules expect job names that begin with "carillon".
 scrape_configs:
   - job_name: carillon
+    authorization: {credentials: TOKEN}
     static_configs:
       - targets: ["n1.example.org:7690", "n2.example.org:7690", "n3.example.org:7690"]
 
   - job_name: carillon-staging
+    authorization: {credentials: TOKEN}
     static_configs:
       - targets: ["staging.example.org:7690"]
 
