@@ -93,7 +93,9 @@ def watch(nodes: Nodes, new: Node, report: Report, options: Namespace, link: Lin
         status = nodes.status()
         members = {member["name"]: member for member in status["members"]}
         # The node joins only after the lost one has been silent for ten seconds.
-        member = next((one for one in status["members"] if one["address"] == link.address), {})
+        member: dict = next(
+            (one for one in status["members"] if one["address"] == link.address), {}
+        )
         now = time.monotonic()
         percent = member.get("snapshotPercent", 0)
         report.row(
