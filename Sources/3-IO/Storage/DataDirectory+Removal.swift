@@ -16,11 +16,12 @@ extension DataDirectory {
     return String(decoding: bytes, as: UTF8.self)
   }
 
-  /// Sets everything aside, as `setAside(incarnation:)` does, and only then removes the file `out`.
-  public mutating func prepareRejoin(incarnation: Incarnation) throws(StorageError) -> String {
-    let target = try setAside(incarnation: incarnation)
-    try System.remove(path + "/out")
+  /// Sets everything aside, and only then removes the files that tie the directory to its cluster.
+  public static func leave(path: String, incarnation: Incarnation) throws(StorageError) {
+    try setAside(path: path, cluster: .none, incarnation: incarnation)
+    for name in ["members", "origin", "out"] where System.exists("\(path)/\(name)") {
+      try System.remove("\(path)/\(name)")
+    }
     try System.syncDirectory(path)
-    return target
   }
 }

@@ -53,6 +53,8 @@ struct Enrolment {
   let addresses: [Address]
   /// A node's hosts. Empty for a worker.
   var hosts: [String] = []
+  /// Runs after a ticket has been accepted. The machine counts as enrolled only afterwards.
+  var beforeAdopting: @Sendable () throws -> Void = {}
 
   private var directory: MachineDirectory { MachineDirectory(data: data) }
   private static let timeout = TimeSpan.seconds(60)
@@ -131,6 +133,7 @@ struct Enrolment {
     var record = record
     (record.name, record.ticket) = (answer.machine?.name ?? record.name, ticket.hash.description)
     record.endpoints = addresses
+    try beforeAdopting()
     try directory.adopt(
       ticket.hash, certificate: Bytes(answer.certificate.utf8),
       authority: Bytes(answer.authority.utf8),

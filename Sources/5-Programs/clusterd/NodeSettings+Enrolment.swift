@@ -72,7 +72,7 @@ extension NodeSettings {
     guard let directory = options.machineDirectory else { return }
     let check = StartCheck(options)
     let record = MachineRecord(name: options.name, listen: options.listen, endpoints: options.join)
-    let enrolment = Enrolment(
+    var enrolment = Enrolment(
       data: Daemon.absolute(options.dataDirectory),
       addresses: options.join.filter { $0 != options.listen },
       hosts: options.tls?.ownHosts ?? [])
@@ -81,7 +81,9 @@ extension NodeSettings {
         throw UsageFailure(
           .usage, "--ticket-stdin needs --join, and excludes --found")
       }
-      options.rejoins = true
+      // The ticket would cut off the node that is running here.
+      if let holder = check.holder { throw holder }
+      enrolment.beforeAdopting = options.setDataAside
       return try await enrolment.redeemPastedTicket(as: record)
     }
     if options.founds, check.isEmpty { return try await found(in: directory, record) }

@@ -316,7 +316,7 @@ import Units
     // The node stays out until an operator lets it join again.
     let again = await cluster.refusal(index)
     #expect(again?.code == .software && again?.description == end.description, "\(again as Any)")
-    cluster.options[index].rejoins = true
+    try cluster.options[index].setDataAside()
     cluster.options[index].join = [cluster.options[0].listen, cluster.options[2].listen]
     try await cluster.start(index)
     try await cluster.eventually("a new member in its place") {

@@ -99,7 +99,7 @@ import Units
     {
       var members = FindingsTests.healthy.members
       change(&members[1])
-      return UpgradeGate.obstacle(toClosing: members, workers.map { .init(worker: $0) })?.text
+      return UpgradeGate.obstacle(toClosing: members, workers)?.text
     }
     #expect(obstacle() == nil)
     #expect(obstacle(["db1"])?.hasSuffix("no credentials: db1") == true)

@@ -170,6 +170,24 @@ class Nodes(Case):
 
         eventually("its key is revoked", lambda: enrolled() == ["node-n1", "node-n2"])
 
+    def test_a_ticket_sets_the_data_of_another_cluster_aside(self):
+        self.found()
+        command = self.node_command("n2")
+        address = re.search(r"--listen (\S+)", command)[1]
+        self.machine("used", command, "--enrol-only").wait(60)
+        data = self.data("used")
+        shutil.rmtree(data)
+        start = BIN / "clusterd", "--name", "n2", "--listen", address, "--data", data, "--found"
+        home = {"HOME": str(self.folder / "home-used")}
+        with self.cluster.spawn("other", *start, environment=home) as other:
+            other.wait_for("access control is on")
+        self.voter("used", "n2")
+        self.assertTrue((data / "damaged-1/log").is_dir())
+        keys = [
+            (one / "pki/secret.key").read_bytes() for one in (data, self.cluster.nodes["n1"].data)
+        ]
+        self.assertEqual(*keys)
+
     def test_a_node_that_was_down_accepts_a_leader_that_was_enrolled_meanwhile(self):
         cluster = self.found(3)
         absent = cluster.nodes["n3"]

@@ -54,12 +54,19 @@ class Closing(Upgrade):
         self.assert_runs("--on", "plain")
         self.assertEqual((self.version(), self.is_closed()), (MACHINE_VERSION - 1, False))
 
+        # The upgrade goes on waiting while the worker restarts, and the advised command has a token.
+        command = self.ctl("worker", "join-command", "plain")
         worker.stop()
+        eventually("the worker has left", lambda: "plain" not in self.workers())
+        self.assert_runs()
+        self.assertEqual((self.version(), self.is_closed()), (MACHINE_VERSION - 1, False))
+        self.machine("plain", command)
         eventually("the cluster closes", self.is_closed)
         self.assertIn("access-reset", self.refusal("job", "list"))
         self.log_in_as_owner()
         self.assertEqual(self.version(), MACHINE_VERSION)
         self.ctl("run", "kept", "--wait")
+        self.assert_runs("--on", "plain")
         self.assertEqual(self.findings("upgrade"), {})
 
         with self.assertRaisesRegex(Refused, "UNAUTHENTICATED"):

@@ -4,6 +4,7 @@ public import GRPC
 import Raft
 public import Replica
 import StateMachine
+import Storage
 public import Telemetry
 public import Units
 
@@ -23,9 +24,6 @@ public struct NodeOptions: Sendable {
   public var join: [Address]
   /// Founds a cluster if the directory is empty; has no effect otherwise.
   public var founds: Bool
-  /// If the node was removed or left the cluster, moves its old data aside and joins as a new
-  /// member. A ticket sets it.
-  public var rejoins: Bool
   /// The certificates for connections with clients and other nodes, or nil for plaintext.
   public var tls: NodeTLS?
   /// The file with the keys that encrypt secrets.
@@ -60,7 +58,6 @@ public struct NodeOptions: Sendable {
     advertise = nil
     join = []
     founds = false
-    rejoins = false
     version = Release.version
     workerSlots = 0
     zoneDirectory = "/usr/share/zoneinfo"
@@ -125,6 +122,16 @@ extension NodeOptions {
 }
 
 extension NodeOptions {
+  /// Moves the data of an earlier member aside, so that the node can join any cluster as a new one.
+  /// Blocks.
+  public func setDataAside() throws(NodeEnd) {
+    guard !StartCheck(self).isEmpty else { return }
+    do {
+      try DataDirectory.leave(
+        path: dataDirectory, incarnation: Incarnation(.random(in: 1...UInt64.max)))
+    } catch { throw NodeEnd(error) }
+  }
+
   /// Tells the operator how a node that has left its cluster becomes a member again.
   var rejoinAdvice: String {
     tls?.ownHosts == nil

@@ -58,10 +58,7 @@ public struct StartCheck: Sendable {
       removal = try DataDirectory.removalReason(path: path)
       try DataDirectory.checkFormat(of: path)
     } catch { throw NodeEnd(error) }
-    if let removal {
-      if options.rejoins { return }
-      throw NodeEnd(removalReason: removal)
-    }
+    if let removal { throw NodeEnd(removalReason: removal) }
     guard let meta = DataDirectory.flushedValue(of: Keys.meta, in: path) else { return }
     var loader = StateMachine.Loader(knows: options.machineVersion)
     do {

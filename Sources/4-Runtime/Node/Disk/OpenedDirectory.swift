@@ -112,7 +112,9 @@ struct OpenedDirectory: Sendable {
     let isEmpty = !DataDirectory.containsNode(path) && !Files.exists(path + "/log")
     if !options.founds && options.join.isEmpty && isEmpty { throw .nothingToJoin(path) }
     do {
-      try OpenedDirectory.rejoinIfRequested(options, incarnation)
+      if let reason = try DataDirectory.removalReason(path: path) {
+        throw NodeEnd(removalReason: reason)
+      }
       do {
         self = try OpenedDirectory(opening: options, incarnation, inbox)
       } catch let damage as UnreadableData {
@@ -129,16 +131,6 @@ struct OpenedDirectory: Sendable {
     } catch {
       throw NodeEnd(.data, "cannot open the data directory \(path): \(error)")
     }
-  }
-
-  /// Throws if the node was removed or left the cluster, unless it has a ticket.
-  private static func rejoinIfRequested(
-    _ options: NodeOptions, _ incarnation: Incarnation
-  ) throws {
-    guard let reason = try DataDirectory.removalReason(path: options.dataDirectory) else { return }
-    guard options.rejoins else { throw NodeEnd(removalReason: reason) }
-    var directory = try DataDirectory(path: options.dataDirectory, incarnation: incarnation)
-    _ = try directory.prepareRejoin(incarnation: incarnation)
   }
 
   /// - Throws: `UnreadableData` for data that cannot be repaired; everything is closed again then.

@@ -15,6 +15,8 @@ final class UpgradeGate {
   private var obstacle: Finding?
   private var backupTime: Monotonic?
   private var isBusy = false
+  /// The workers without credentials by name, each with the time at which it was last connected.
+  private var lacking: [String: Monotonic] = [:]
 
   init(_ node: Node, _ backups: BackupKeeper) {
     (self.node, self.backups) = (node, backups)
@@ -51,10 +53,11 @@ final class UpgradeGate {
   }
 
   private func step() {
+    if mustClose { noteWorkers() }
     guard node.isLeading, node.versionHolders.isEmpty else { return end(nil) }
     guard mustClose else { return raise() }
     askMembers { [self] members in
-      if let found = Self.obstacle(toClosing: members, node.refusedWorkers) {
+      if let found = Self.obstacle(toClosing: members, lacking.keys.sorted()) {
         return end(found, pause: .seconds(1))
       }
       guard mustClose, !isOld else { return raise() }
@@ -64,6 +67,13 @@ final class UpgradeGate {
         end(nil)
       }
     }
+  }
+
+  /// A worker that is only restarting still counts, unless it has returned with credentials.
+  private func noteWorkers() {
+    let present = Set(node.readMachine { $0.allSessions.map(\.name) } ?? [])
+    lacking = lacking.filter { !present.contains($0) && node.turn.now - $1 < .minutes(10) }
+    for session in node.refusedWorkers { lacking[session.worker] = node.turn.now }
   }
 
   private func raise() {
@@ -88,7 +98,7 @@ final class UpgradeGate {
   }
 
   /// Returns the reason why access control must not be enabled yet.
-  static func obstacle(toClosing members: [Facts.Member], _ workers: [AccessReport.Session])
+  static func obstacle(toClosing members: [Facts.Member], _ workers: [String])
     -> Finding?
   {
     func waits(_ why: String, _ remedy: String) -> Finding {
@@ -115,8 +125,8 @@ final class UpgradeGate {
     }
     guard !workers.isEmpty else { return nil }
     return waits(
-      "these workers have no credentials: \(Findings.list(Set(workers.map(\.worker)).sorted()))",
-      "add each of them again with 'clusterctl worker join-command'")
+      "these workers have no credentials: \(Findings.list(workers))",
+      "add each of them again with 'clusterctl worker join-command', or stop it for 10 minutes")
   }
 
   var findings: [DiagnoseResponse] {

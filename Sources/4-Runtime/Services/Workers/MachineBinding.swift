@@ -72,7 +72,8 @@ final class MachineBinding {
     else {
       return nil
     }
-    return [hello.name, hello.labels.first { $0.key == "host" }?.value ?? hello.host].first {
+    let names = [hello.name, hello.labels.first { $0.key == "host" }?.value ?? hello.host]
+    return names.map { $0.lowercased() }.first {
       caller.name != "worker-" + $0 && node.access.grantedRights(of: "worker-" + $0).has(.worker)
     }
   }

@@ -87,7 +87,7 @@ apply_modules()
 # A member leaves for good, and returns as another.
 ctl("member remove n3 --yes")
 nodes[2].wait(60)
-shutil.rmtree(nodes[2].data)
+shutil.rmtree(cluster.directory / "n3")
 nodes[2].start()
 wait_until_ready()
 

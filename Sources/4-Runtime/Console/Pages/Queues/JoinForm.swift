@@ -62,7 +62,11 @@ enum JoinForm {
           """
         return Page("Join \(line.host)", refresh: 0, [content])
       }
-      guard context.identity.accessEnabled else { return .show(page(nil)) }
+      let isEarly =
+        try await !context.status().members.contains(where: \.insecure)
+        && (isLocal || !line.authority.isEmpty)
+      // Without --insecure, an open cluster is about to close.
+      guard context.identity.accessEnabled || isEarly else { return .show(page(nil)) }
       try require(isLocal || !line.authority.isEmpty, "address", "a remote worker requires TLS")
       // A token has all the roles of its principal, so the principal must be only a worker.
       let who = line.principal

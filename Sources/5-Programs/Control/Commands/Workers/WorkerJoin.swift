@@ -130,13 +130,19 @@ struct WorkerJoin: ClusterCommand {
         hint: "remove them; 'clusterctl access revoke \(line.principal)' ends the host's access",
         status: .usage)
     }
-    if caller.accessEnabled {
+    let status: ClusterStatus = try await cluster.read(
+      Methods.ClusterService.getStatus, GetStatusRequest(local: true))
+    // Without --insecure, an open cluster is about to close.
+    let isEarly =
+      !status.members.contains(where: \.insecure)
+      && (!line.authority.isEmpty || addresses.allSatisfy(\.isLoopback))
+    if caller.accessEnabled || isEarly {
       if line.authority.isEmpty, let exposed = addresses.first(where: { !$0.isLoopback }) {
         throw Problem(
           "a worker will not send its token to \(exposed) without TLS",
           hint: "specify the cluster's CA certificate with --tls-authority FILE", status: .usage)
       }
-      try await addToken(to: &line, lifetime, cluster)
+      try await addToken(to: &line, lifetime, status, cluster)
     }
     if let team {
       let assigned = try await cluster.assign(host, to: HostOwners(teams: [team]), isDryRun: false)
@@ -212,7 +218,9 @@ struct WorkerJoin: ClusterCommand {
     return Binding(name: name, principal: who, role: .worker, queues: queue, team: limit)
   }
 
-  private func addToken(to line: inout JoinLine, _ lifetime: TimeSpan?, _ cluster: Cluster)
+  private func addToken(
+    to line: inout JoinLine, _ lifetime: TimeSpan?, _ status: ClusterStatus, _ cluster: Cluster
+  )
     async throws
   {
     let who = line.principal
@@ -225,8 +233,6 @@ struct WorkerJoin: ClusterCommand {
       token: Token(principal: who), lifetime: lifetime, binding: role)
     request.secretHash = new.hash
     request.token?.fixedExpiry = fixedExpiry
-    let status: ClusterStatus = try await cluster.read(
-      Methods.ClusterService.getStatus, GetStatusRequest(local: true))
     if status.machineVersion >= 13 || pool { request.token?.machine = line.machine }
     let made: CreateTokenResponse = try await cluster.write(
       Methods.AccessService.createToken, request)
