@@ -1,4 +1,5 @@
 import ArgumentParser
+import Certificates
 import Node
 import Units
 
@@ -50,6 +51,10 @@ struct AccessResetCommand: AsyncParsableCommand {
       Daemon.fail(NodeEnd(.io, "\(error); run this as the node's user or as root"))
     }
     print("admin token (shown only once): \(token.secret)")
+    let file = MachineDirectory(data: data).files.authority
+    if let authority = try? ParsedCertificate.all(inPEM: FileSystem.read(file), of: file).first {
+      print("the CA's fingerprint, for --fingerprint: \(authority.fingerprint)")
+    }
     for _ in 0..<Int(wait) * 10 where reset.isPending {
       try await Task.sleep(for: .milliseconds(100))
     }

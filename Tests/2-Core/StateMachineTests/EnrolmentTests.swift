@@ -32,6 +32,29 @@ import Units
     node.machine.access.holder(of: .key(Self.hash(key)))?.principal
   }
 
+  @Test mutating func anEarlierTicketCannotReplaceTheMachineOfALaterOne() {
+    for secret in ["old", "new"] {
+      #expect(create(secret, Machine(kind: .worker, name: "db1", ticket: true)).isSuccess)
+    }
+    #expect(create("other", Machine(kind: .worker, name: "db2", ticket: true)).isSuccess)
+    #expect(redeem("new", key: "k").isSuccess)
+    #expect(redeem("old", key: "thief") == .refused(.signIn(.noMachineTicket)))
+    #expect(redeem("other", key: "k2").isSuccess && owner(of: "k") == "db1")
+  }
+
+  @Test mutating func aRestoreKeepsOnlyItsOwnNodesKeyAndTheWorkers() {
+    for (name, kind) in [("n1", Machine.Kind.node), ("n2", .node), ("db1", .worker)] {
+      #expect(create(name, Machine(kind: kind, name: name, ticket: true)).isSuccess)
+      #expect(redeem(name, key: name).isSuccess)
+    }
+    let recover = RecoverCommand(
+      .restore, from: ClusterID(high: 4, low: 5), index: LogIndex(77), term: Term(1),
+      member: MemberRecord(node: NodeID(4), name: "n1", address: "x:4"), done: .epoch, note: "",
+      holds: true)
+    node.apply([Command(CommandHeader(.recover), body: recover.encoded())])
+    #expect(["n1", "n2", "db1"].compactMap(owner) == ["n1", "db1"])
+  }
+
   @Test mutating func aTicketEnrolsOneKeyWithinItsLifetime() {
     let machine = Machine(kind: .worker, name: "db1", ticket: true)
     for secret in ["a", "b", "late"] { #expect(create(secret, machine).isSuccess) }

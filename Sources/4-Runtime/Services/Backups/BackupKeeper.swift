@@ -91,7 +91,7 @@ final class BackupKeeper {
       )
     }
     node.auditLater(call)
-    (isLocal ? local : remote).take(for: place) { [node] outcome in
+    (isLocal ? local : remote).take(for: place, isTest: request.settings != nil) { [node] outcome in
       if case .success = outcome, !isLocal { node.recordBackup() }
       if call.isEnded { return call.release() }
       switch outcome {

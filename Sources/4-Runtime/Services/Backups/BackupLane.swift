@@ -56,7 +56,7 @@ final class BackupLane {
   }
 
   func take(
-    for place: any BackupPlace, isBeforeUpgrade: Bool = false,
+    for place: any BackupPlace, isBeforeUpgrade: Bool = false, isTest: Bool = false,
     then done: @escaping (Outcome) -> Void
   ) {
     guard waiting.count < 4 else {
@@ -64,7 +64,7 @@ final class BackupLane {
     }
     enqueue { [self] finish in
       write(to: place, isBeforeUpgrade: isBeforeUpgrade) { [self] outcome in
-        if outcome.value != nil { problem = nil }
+        if !isTest { note(outcome) }
         done(outcome)
         finish()
       }
@@ -87,7 +87,7 @@ final class BackupLane {
         shelf.sorted(names).first.map { "the newest backup is \(location)/\($0)" }
           ?? "the next check for \(location) is due within minutes")
     }
-    let text = "the daily backup has failed: \(problem)"
+    let text = "the last backup has failed: \(problem)"
     return shelf.hasBackup(among: names, within: BackupShelf.maxAge)
       ? .warning(text, remedy) : .bad(text, remedy)
   }
@@ -98,7 +98,7 @@ final class BackupLane {
       return
     }
     problem = failure.description
-    node.logger.warning("the daily backup has failed", metadata: ["why": "\(failure)"])
+    node.logger.warning("a backup has failed", metadata: ["why": "\(failure)"])
   }
 
   private func write(

@@ -21,9 +21,8 @@ extension StateMachine {
     for member in members where member.node != command.member.node {
       output.delete(Keys.key(.member, member.node.rawValue))
     }
-    let lost = exchange(&members, with: [command.member])
-    // A lost machine must not be able to join the new cluster.
-    for member in lost { revokeKey(of: member, &output) }
+    members = [command.member]
+    revokeKeysOfFormerNodes(&output)
     inheritLogBuckets(after: command.cause, &output)
     if command.holds { heldSince = time }
     if command.holds, version.follows(.releaseOptions) {

@@ -79,6 +79,16 @@ extension StateMachine {
     try? removeTokens(keys, &output)
   }
 
+  /// Revokes the keys and the tickets of a lost cluster's nodes, so that none can join its successor.
+  mutating func revokeKeysOfFormerNodes(_ output: inout ApplyOutput) {
+    guard version.follows(.enrolment) else { return }
+    let names = memberNames
+    let former = access.tokens.filter { token in
+      token.machine?.kind == .node && !names.contains(where: token.isKey(ofNode:))
+    }
+    try? removeTokens(former, &output)
+  }
+
   /// A member without a key would be cut off while it still counts toward the quorum.
   func checkMembersKeepKeys(in table: AccessTable) throws(Refusal) {
     guard version.follows(.enrolment), !access.machineTokens.isEmpty else { return }
@@ -97,9 +107,12 @@ extension TokenRecord {
     machine?.kind == .node && machine?.ticket == false && machine?.name == name
   }
 
-  /// Whether this machine's new key ends another credential. Unused tickets remain valid.
+  /// Whether this machine's new key ends another credential. Only a later ticket can replace the machine.
   fileprivate func supersedes(_ other: TokenRecord) -> Bool {
-    guard let machine, other.machine?.ticket != true else { return false }
+    guard let machine else { return false }
+    if let ticket = other.machine, ticket.ticket {
+      return other.id < id && ticket.kind == machine.kind && other.principal == principal
+    }
     return machine.kind == .node ? other.isKey(ofNode: machine.name) : other.principal == principal
   }
 }

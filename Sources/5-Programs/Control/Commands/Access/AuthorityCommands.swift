@@ -69,6 +69,11 @@ struct CertReplace: ClusterCommand {
       try Logins.ofUser?.replace(cluster.options.certificates?.authorities ?? [], with: new)
       return new[0]
     }
+    if global.tlsAuthority ?? Terminal.variable("CARILLON_TLS_AUTHORITY") != nil {
+      Terminal.warn([
+        "your login no longer works with the old CA's file: stop naming it, or update it"
+      ])
+    }
     Printer(format: cluster.output).object(answer, name: new.fingerprint.description) {
       [
         "the new CA has the fingerprint \(new.fingerprint)",
