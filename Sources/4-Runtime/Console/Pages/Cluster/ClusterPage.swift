@@ -94,7 +94,7 @@ enum ClusterPage {
       let line =
         status.insecure
         ? "clusterd --name \(member.name) --listen \(member.address) --data DIR --join \(others)"
-        : "clusterctl member join-command \(member.name) --listen HOST:PORT | ssh HOST sudo sh"
+        : "clusterctl member join-command \(member.name) | ssh HOST sudo sh"
       return "Start the node with \(HTML.code(line))"
     }
     let cause = member.impairment.word.lowercased().split(separator: "_").joined(separator: " ")
