@@ -57,7 +57,10 @@ struct CertificateWatch: Sendable {
   /// if there is one to log.
   mutating func poll(at now: Instant) -> Change? {
     checkKey()
+    let stamp = files.stamp()
     do { try renew(at: now) } catch { return refuse(error) }
+    // The node's own files are complete, so they need not wait for the next poll.
+    if files.stamp() != stamp { _ = reloader.poll(at: now) }
     switch reloader.poll(at: now) {
     case .unchanged: return nil
     case .refused(let why):
