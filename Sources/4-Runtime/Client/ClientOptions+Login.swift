@@ -44,12 +44,16 @@ extension ClientOptions {
     let near = ranked.filter { $0.authority != nil && $0.overlaps(addresses) }
     // On loopback, one cluster often follows another at the same address.
     if near.count == 1, !addresses.contains(where: \.isLoopback) { return near[0] }
-    if let chain = await addresses.firstCertificates(on: loop) {
-      return ranked.first { login in
-        login.authorities.contains { authority in chain.contains { $0.isIssued(by: authority) } }
-      }
+    var chain = await addresses.firstCertificates(on: loop)
+    if chain == nil {
+      guard await addresses.isAnyListening(on: loop) else { return near.first ?? plain }
+      // The node may have begun to listen only just now, or have been too busy for the handshake.
+      chain = await addresses.firstCertificates(on: loop)
     }
-    return await addresses.isAnyListening(on: loop) ? plain : near.first ?? plain
+    guard let chain else { return plain }
+    return ranked.first { login in
+      login.authorities.contains { authority in chain.contains { $0.isIssued(by: authority) } }
+    }
   }
 }
 

@@ -59,6 +59,7 @@ extension ProcessTests {
       let node = try await found()
       defer { node.kill(SIGKILL) }
       try await eventually("the worker is listed") {
+        try #require(worker.status == nil, "\(worker.output)")
         let list = try start("clusterctl", ["worker", "list", "-o", "name"])
         return try await list.exitStatus(within: .seconds(10)) == 0 && !list.output.isEmpty
       }
