@@ -60,7 +60,7 @@ extension ProcessTests {
       defer { node.kill(SIGKILL) }
       try await eventually("the worker is listed") {
         try #require(worker.status == nil, "\(worker.output)")
-        let list = try start("clusterctl", ["worker", "list", "-o", "name"])
+        let list = try start("clusterctl", ["worker", "list", "-o", "name", "--endpoint", address])
         return try await list.exitStatus(within: .seconds(10)) == 0 && !list.output.isEmpty
       }
       #expect(worker.status == nil, "\(worker.output)")
