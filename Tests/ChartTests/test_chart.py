@@ -291,8 +291,8 @@ class OptionTests(unittest.TestCase):
                 if mounted:
                     self.assertIs(mounted["secret"]["optional"], not named)
 
-    def test_the_backup_values_of_the_previous_release_are_accepted(self):
-        backup = {"enabled": True, "schedule": "15 3 * * *", "keep": 14, "existingClaim": ""}
+    def test_the_previous_releases_default_backup_values_are_accepted(self):
+        backup = {"enabled": False, "schedule": "15 3 * * *", "keep": 14, "existingClaim": ""}
         self.assertEqual(render({"backup": backup}), render())
 
     def test_the_admin_pod_can_enter_only_the_nodes(self):
@@ -361,6 +361,7 @@ class BadInputTests(unittest.TestCase):
             ({"nodes": {"replicas": 2}}, "replicas"),
             ({"access": {"enabled": None}}, "enabled"),
             ({"image": {"repository": ""}}, "image.repository is not set"),
+            ({"backup": {"enabled": True}}, "clusterctl backup setup"),
             ({"fullnameOverride": "1st"}, "not a valid name for a Service"),
             ({"clusterDomain": HOSTILE}, "clusterDomain"),
             ({"pods": {"namespace": "ops"}}, "pods.namespace cannot be 'ops'"),

@@ -8,6 +8,9 @@
 {{- if not (regexMatch "^[a-z][-a-z0-9]*$" $name) }}
 {{- fail (printf "'%s' is not a valid name for a Service: set fullnameOverride to a name without dots that begins with a letter" $name) }}
 {{- end }}
+{{- if dig "backup" "enabled" false .Values.AsMap }}
+{{- fail "the chart has no backup job: set backup.enabled=false, and run 'clusterctl backup setup' after the upgrade" }}
+{{- end }}
 
 {{- if .Values.pods.enabled }}
 {{- $namespace := include "carillon.jobsNamespace" . }}
