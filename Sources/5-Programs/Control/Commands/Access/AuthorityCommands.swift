@@ -71,7 +71,7 @@ struct CertReplace: ClusterCommand {
     }
     if global.tlsAuthority ?? Terminal.variable("CARILLON_TLS_AUTHORITY") != nil {
       Terminal.warn([
-        "your login no longer works with the old CA's file: stop naming it, or update it"
+        "your login now needs the new CA: remove --tls-authority and CARILLON_TLS_AUTHORITY"
       ])
     }
     Printer(format: cluster.output).object(answer, name: new.fingerprint.description) {
