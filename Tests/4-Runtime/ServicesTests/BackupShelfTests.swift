@@ -12,7 +12,14 @@ import Units
     -> String
   {
     BackupShelf(cluster: cluster, at: Self.now - .hours(hoursAgo)).name(
-      isBeforeUpgrade: isBeforeUpgrade)
+      isBeforeUpgrade: isBeforeUpgrade, besides: [])
+  }
+
+  @Test func backupsOfOneSecondHaveDifferentNamesInTheirOrder() {
+    var names: [String] = []
+    for _ in 0..<3 { names.insert(shelf.name(isBeforeUpgrade: false, besides: names), at: 0) }
+    #expect(Set(names).count == 3)
+    #expect(shelf.sorted(names.reversed()) == names)
   }
 
   @Test func onlyARecentDailyBackupOfThisClusterPostponesTheNext() {

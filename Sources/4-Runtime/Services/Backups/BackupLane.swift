@@ -63,10 +63,14 @@ final class BackupLane {
       return done(.failure(BackupProblem("other backups are still waiting")))
     }
     enqueue { [self] finish in
-      write(to: place, isBeforeUpgrade: isBeforeUpgrade) { [self] outcome in
+      let end = { [self] (outcome: Outcome) in
         if !isTest { note(outcome) }
         done(outcome)
         finish()
+      }
+      run({ _ in }, at: place) { [self] listed in
+        if case .failure(let problem) = listed { return end(.failure(problem)) }
+        write(to: place, isBeforeUpgrade: isBeforeUpgrade, then: end)
       }
     }
   }
@@ -110,7 +114,7 @@ final class BackupLane {
       case .success(let backup):
         node.beginReading(backup)
         let (contents, size) = (backup.contents, backup.size)
-        let name = shelf.name(isBeforeUpgrade: isBeforeUpgrade)
+        let name = shelf.name(isBeforeUpgrade: isBeforeUpgrade, besides: names)
         run({ try place.store(contents, size: size, as: name, on: $0) }, at: place) {
           [self] listed in
           node.endReading(backup, isComplete: true)

@@ -15,8 +15,13 @@ struct BackupShelf: Sendable {
 
   init(cluster: String, at now: Instant) { (prefix, self.now) = ("carillon-\(cluster)-", now) }
 
-  func name(isBeforeUpgrade: Bool) -> String {
-    stem(now) + (isBeforeUpgrade ? Self.upgradeSuffix : ".carillon")
+  /// Returns a name that no backup has. A failed upload deletes its object, and must not take an
+  /// earlier backup of the same second with it.
+  func name(isBeforeUpgrade: Bool, besides names: [String]) -> String {
+    let suffix = isBeforeUpgrade ? Self.upgradeSuffix : ".carillon"
+    var time = now
+    while names.contains(stem(time) + suffix) { time = time + .seconds(1) }
+    return stem(time) + suffix
   }
 
   private func stem(_ time: Instant) -> String {
