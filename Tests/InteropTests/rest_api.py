@@ -72,9 +72,12 @@ class API:
         assert answer.status == 200, f"{method} {path}: {answer.status} {answer.body!r}"
         return answer.json
 
-    def wait_for_leader(self):
+    def wait_for_version(self, version):
         wait_for_port(self.port)
-        eventually("a leader", lambda: self.ask("GET", "/cluster").json.get("leader"))
+        eventually(
+            f"machine version {version}",
+            lambda: int(self.ask("GET", "/cluster").json.get("machineVersion", 0)) >= version,
+        )
 
     def events(self, path, headers=None):
         """The server-sent events of a stream, each as its fields, with `data` parsed."""

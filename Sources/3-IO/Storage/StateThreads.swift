@@ -124,12 +124,7 @@ public final class StateThreads: Sendable {
         try checksums.complete(manifest, in: directory)
       }
     }
-    link(into: directory, completion: linked)
-  }
-
-  /// Creates a checkpoint in the new directory `directory`, after all earlier writes.
-  public func link(into directory: String, completion: @escaping Completion<Void>) {
-    runOnWriter(completion) { [store] () throws(StorageError) in
+    runOnWriter(linked) { [store] () throws(StorageError) in
       try System.makeDirectories(System.parent(directory))
       try System.removeDirectory(directory)
       try store.store.checkpoint(into: directory)

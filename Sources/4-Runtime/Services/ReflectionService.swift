@@ -1,5 +1,4 @@
 internal import GRPC
-import MessageSchema
 internal import Messages
 internal import Node
 

@@ -1,3 +1,4 @@
+import Configuration
 import GRPC
 import Gateway
 import Node

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Configuration
 import Logging
 import Telemetry
 
@@ -22,7 +23,7 @@ struct LogFlags: ParsableArguments {
       valueName: "format"))
   var logFormat: String?
 
-  var values: [(String, String?)] {
+  var values: [(AbsoluteConfigKey, String?)] {
     [("log.level", logLevel), ("log.format", logFormat)]
   }
 }

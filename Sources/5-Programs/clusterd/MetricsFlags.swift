@@ -1,4 +1,5 @@
 import ArgumentParser
+import Configuration
 
 struct MetricsFlags: ParsableArguments {
   // The default strategy drops the value of `--metrics=ADDRESS` if another option follows.
@@ -17,7 +18,7 @@ struct MetricsFlags: ParsableArguments {
       valueName: "file"))
   var metricsTokenFile: String?
 
-  var values: [(String, String?)] {
+  var values: [(AbsoluteConfigKey, String?)] {
     [("metrics", metrics), ("metricsTokenFile", metricsTokenFile)]
   }
 }

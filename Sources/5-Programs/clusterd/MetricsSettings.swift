@@ -1,3 +1,4 @@
+import Configuration
 import CoreMetrics
 import GRPC
 import Node

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Configuration
 
 /// The tracing flags, shared by nodes and workers.
 struct TraceFlags: ParsableArguments {
@@ -33,7 +34,7 @@ struct TraceFlags: ParsableArguments {
       valueName: "file"))
   var tracesHeaders: String?
 
-  var values: [(String, String?)] {
+  var values: [(AbsoluteConfigKey, String?)] {
     [
       ("traces.endpoint", tracesEndpoint), ("traces.sample", tracesSample),
       ("traces.service", tracesService), ("traces.authority", tracesAuthority),

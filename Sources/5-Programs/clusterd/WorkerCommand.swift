@@ -3,7 +3,6 @@ import CLinux
 import Certificates
 import Client
 import GRPC
-import Gateway
 import Logging
 import Messages
 import NIOCore

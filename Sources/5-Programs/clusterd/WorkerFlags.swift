@@ -1,4 +1,5 @@
 import ArgumentParser
+import Configuration
 
 /// The flags that control what jobs may do on this host, shared by nodes and standalone workers.
 struct WorkerFlags: ParsableArguments {
@@ -84,7 +85,7 @@ struct WorkerFlags: ParsableArguments {
       """, valueName: "launcher,..."))
   var workerUnconfined: String?
 
-  var values: [(String, String?)] {
+  var values: [(AbsoluteConfigKey, String?)] {
     [
       ("worker.path", workerPath), ("worker.labels", workerLabels), ("worker.users", workerUsers),
       ("worker.commands", workerCommands), ("worker.isolation", workerIsolation),

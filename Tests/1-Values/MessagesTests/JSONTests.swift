@@ -138,7 +138,9 @@ import Units
     (.milliseconds(-250), "-0.250s"), (.zero, "0s"), (.milliseconds(1), "0.001s"),
   ])
   func durationsAreWrittenInSeconds(_ duration: TimeSpan, _ expected: String) {
-    #expect(Timeouts(attempt: duration).json == #"{"attempt":"\#(expected)"}"#)
+    var writer = JSONWriter()
+    writer.value(duration)
+    #expect(writer.text == "\"\(expected)\"")
   }
 
   @Test(arguments: [

@@ -1,4 +1,3 @@
-import MessageSchema
 import Messages
 import Testing
 import Units

@@ -66,18 +66,22 @@ import Units
         after = try #require(next)
       }
     }
+    // Release 0.1.0 refuses such ranges, and so does the parser without `allowsWraparound`.
+    #expect(throws: CronError.self) {
+      try CronExpression(parsing: "0 7 * * FRI-MON", allowsWraparound: false)
+    }
   }
 
   @Test func ambiguousIntervalIsRejectedOnlyWhenNew() throws {
     #expect(try Interval(parsing: "@every 1M").words == "every minute")
     let error = try #require(throws: CronError.self) {
-      try Recurrence(checking: "@every 1M", anchor: .epoch)
+      try Recurrence(checking: "@every 1M", anchor: .epoch, allowsWraparound: true)
     }
     #expect(error.hint == "use m for minutes or mo for months")
     #expect(error.read == "M")
     for text in ["@every 1m", "@every 1MO", "@every 5Min", "@every 2H", "@every 1 MONTH"] {
       #expect(throws: Never.self) {
-        try Recurrence(checking: text, anchor: .epoch)
+        try Recurrence(checking: text, anchor: .epoch, allowsWraparound: true)
       }
     }
   }
@@ -91,7 +95,7 @@ import Units
   func daysThatQuartzNumbersDifferentlyAreRejected(_ text: String, _ named: String?) throws {
     let stored = try Recurrence(parsing: text, anchor: .epoch)
     do throws(CronError) {
-      let new = try Recurrence(checking: text, anchor: .epoch)
+      let new = try Recurrence(checking: text, anchor: .epoch, allowsWraparound: true)
       #expect(named == nil && new == stored)
     } catch {
       #expect(error.hint.hasPrefix("write '\(named ?? "nothing")' for"))

@@ -2,7 +2,7 @@ import Messages
 import StateMachine
 import Units
 
-/// Edge cases of alerts and access.
+/// Requests about alerts and access that machine versions 10 and 11 apply differently.
 extension Scripts {
   static let changedOversight: [Change<Leader>] = [
     changedChannels, omittedWork, roles, changedPeople, causedWork, changedCommands,

@@ -33,11 +33,7 @@ extension Scripts {
       var request = valid
       change(&request)
       // A pruned job with a live execution is kept, and the next apply restores it.
-      if index == 8 {
-        leader.enqueue("unit")
-        leader.expect("jobHasLiveExecutions", .applyJobs, request)
-        request.orphan = true
-      }
+      if index == 8 { leader.enqueue("unit") }
       leader.expectAccepted(.applyJobs, request)
     }
     leader.work()

@@ -109,4 +109,62 @@ extension Scripts {
     "sync.py#main", "sync.mjs#default", "sync.sh#run", "sync.ts#", "#run", "a.ts#b#c",
     "run.sh --fast 1", "/usr/bin/true", "/bin/sh -c true", "./sync.ts", "../sync.ts", "jobs/",
   ]
+
+  /// Each form of a handler in each place that takes one.
+  static func handlerPaths(_ leader: inout Leader) {
+    let session = leader.session("paths")
+    for (index, handler) in handlers.enumerated() {
+      for module in ["", "other"] {
+        let job = Job(name: "path-\(index)\(module)", module: module, handler: handler)
+        leader.expectAccepted(.createJob, CreateJobRequest(job: job))
+        leader.enqueue(job.name)
+      }
+      let applied = Job(name: "path-set", module: "other", handler: handler)
+      leader.expectAccepted(.applyJobs, ApplyJobsRequest(jobs: [applied]))
+      let job = #"{"name":"path","handler":"\#(handler)"}"#
+      leader.send(.applyModule, apply(manifest("paths", handlers: job), bundle: [9]))
+      leader.send(.enqueue, EnqueueRequest(job: "path"))
+      // A listener without a name is named after its handler.
+      let listener = #"{"event":"path.*","handler":"\#(handler)"}"#
+      leader.send(.applyModule, apply(manifest("hears", listeners: listener), bundle: [9]))
+      leader.send(.publishEvents, PublishEventsRequest(events: [EventDraft(name: "path.seen")]))
+      leader.completeAll()
+    }
+    leader.close(session)
+  }
+
+  /// Offers work of bundles to each kind of worker. Apply decides by queues and handlers alone.
+  static func bundleWorkers(_ leader: inout Leader) {
+    let files = ["a.sh", "a.ts", "a.mjs", "a.py#run"]
+    let declared = files.enumerated().map { #"{"name":"w\#($0)","handler":"\#($1)"}"# }
+    leader.deploy(manifest("work", handlers: declared.joined(separator: ",")), bundle: 20)
+    leader.job("w4") { ($0.module, $0.handler) = ("work", "a.ts#run") }
+    leader.job("w5") { $0.handler = "a.ts" }
+    let workers: [Change<Hello>] = [
+      { $0.anyHandler = true },
+      { ($0.anyHandler, $0.version, $0.labels) = (true, "0.1.0", [Label("runtime", "node")]) },
+      { ($0.anyHandler, $0.queues) = (true, ["elsewhere"]) },
+      { ($0.anyHandler, $0.handlers) = (true, [HandlerName(name: "none")]) },
+      { $0.handlers = [HandlerName(name: "*", module: "work")] },
+      { $0.handlers = [HandlerName(name: "*", module: "*")] },
+      { $0.handlers = [HandlerName(name: "*")] }, { $0.handlers = [HandlerName(name: "a.ts")] },
+      { $0.handlers = [HandlerName(name: "a.ts", module: "work")] },
+      { $0.handlers = [HandlerName(name: "a.py#run", module: "work")] },
+    ]
+    for change in workers {
+      var hello = Hello(name: "w", version: "0.2.0", capacity: 10, isolation: ["cgroup"])
+      hello.labels = [Label("carillon.runtimes", "sh"), Label("rack", "b4")]
+      change(&hello)
+      let session = leader.open(hello)
+      for number in 0..<6 {
+        let id = leader.enqueue("w\(number)")
+        if let grant = leader.offer(id, to: session) {
+          leader.complete(grant)
+        } else {
+          leader.expectAccepted(.cancelExecution, CancelExecutionRequest(execution: id.text))
+        }
+      }
+      leader.close(session)
+    }
+  }
 }

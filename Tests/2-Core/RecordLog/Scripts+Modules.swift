@@ -60,7 +60,11 @@ extension Scripts {
     ]
     wrong += listeners.map { manifest("m", listeners: $0) }
     wrong += ["{}", #"{"event":"a."}"#].map { manifest("m", emitters: $0) }
-    // Three of them are valid.
+    guard !leader.isVersion2 else {
+      for manifest in wrong { leader.expectRefused(.applyModule, apply(manifest)) }
+      return
+    }
+    // Later versions accept three of them.
     let accepted = wrong.count { !leader.send(.applyModule, apply($0)).isRefusal }
     leader.check(accepted == 3)
     leader.expectAccepted(.disableModule, DisableModuleRequest(module: "m"))
@@ -182,7 +186,12 @@ extension Scripts {
           .joined(separator: ","))
     }
     leader.expectAccepted(.applyModule, apply(many("a")))
-    leader.expectAccepted(.applyModule, apply(many("b")))
+    if leader.isVersion2 {
+      leader.expectRefused(.applyModule, apply(many("b")))
+    } else {
+      // Later versions reserve records only for listeners that exist.
+      leader.expectAccepted(.applyModule, apply(many("b")))
+    }
     leader.expectAccepted(.disableModule, DisableModuleRequest(module: "many"))
   }
 

@@ -25,17 +25,18 @@ import Units
     #expect(!isLagging(after: .hours(27)))
   }
 
-  @Test func consumerHasItsLastDeliveryAndLaggingAfter() throws {
-    var node = SingleNode()
+  @Test(arguments: [MachineVersion.v9, .v10])
+  func lastDeliveryAndLaggingAfterExistFromVersion10(_ version: MachineVersion) throws {
+    var node = SingleNode(version: version.rawValue)
     node.createConsumer { _ in }
     node.publish(numbered: 0..<1)
     #expect(node.shownConsumer.lastDeliveryTime == nil && node.fetch().count == 1)
-    let expected = node.machine.time
+    let expected = version == .v10 ? node.machine.time : nil
     node.tick(after: .seconds(1))
     #expect(node.fetch().isEmpty && node.shownConsumer.lastDeliveryTime == expected)
     #expect(try node.reloaded().consumers[0].progress.lastDelivery == expected)
     let update = UpdateConsumerRequest(consumer: Consumer(name: "c"), updateMask: ["lagging_after"])
-    #expect(node.send(.updateConsumer, update).isSuccess)
+    #expect(node.send(.updateConsumer, update).isSuccess == (version == .v10))
   }
 
   /// The lifetime and the time that is left, in hours.

@@ -112,8 +112,9 @@ import Units
     #expect(node.shownType("vm.created")?.retention?.count == 2)
   }
 
-  @Test func modulesOfEarlierVersionsGetTheirTypes() throws {
-    var node = SingleNode(version: 8)
+  @Test(arguments: [1, 8] as [UInt32])
+  func modulesOfEarlierVersionsGetTheirTypes(version: UInt32) throws {
+    var node = SingleNode(version: version)
     node.emitter("a", [#""description":"old""#])
     node.emit(["vm.created"], times: 3)
     #expect(node.records(.eventType).isEmpty)

@@ -73,12 +73,11 @@ import Units
       var job = Job()
       (job.name, job.command) = ("a", "true")
       (job.launcher, job.launcherOptions) = (launcher, [Label(option, "x")])
-      return JobDefinition(job, at: StateMachine.newestVersion)
+      return JobDefinition(job, at: 10)
     }
     for (deployed, expected) in [("ssh", ["podman", "image"]), ("own", ["own", "port"])] {
       let job = definition(deployed, "port").deployed(
-        over: definition("podman", "image"), since: definition("ssh", "host"),
-        at: StateMachine.newestVersion
+        over: definition("podman", "image"), since: definition("ssh", "host"), at: 10
       ).message
       #expect([job.launcher] + job.launcherOptions.map(\.key) == expected)
     }

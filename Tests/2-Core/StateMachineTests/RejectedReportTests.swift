@@ -10,8 +10,8 @@ import Units
   private static let invalid = Failure(.invalidArgument, .fieldInvalid, "invalid")
 
   /// Starts an execution that has one retry.
-  private func start() throws -> (SingleNode, Grant) {
-    var node = SingleNode()
+  private func start(version: UInt32 = StateMachine.newestVersion) throws -> (SingleNode, Grant) {
+    var node = SingleNode(version: version)
     _ = node.job("a")
     _ = node.enqueue("a")
     let grants = node.dispatch([node.session()])
@@ -69,11 +69,11 @@ import Units
     #expect(details == [[], ["REPORT"]])
   }
 
-  enum FullQueue: CaseIterable { case own, sameWorker, tooSmall, otherWorker }
+  enum FullQueue: CaseIterable { case own, sameWorker, tooSmall, otherWorker, version10 }
 
   @Test(arguments: FullQueue.allCases, [false, true])
   func completionWaitsOnlyIfOthersCanMakeRoom(full: FullQueue, isPerKey: Bool) throws {
-    var node = SingleNode()
+    var node = SingleNode(version: full == .version10 ? 10 : StateMachine.newestVersion)
     let name = full == .own ? "default" : "next"
     _ = node.job("a")
     _ = node.job("b") { $0.queue = name }
@@ -85,7 +85,7 @@ import Units
     let request = EnqueueRequest(job: "b", fairnessKey: "k")
     if full != .tooSmall { node.send(.enqueue, request) }
     let outcome = node.complete(try #require(grants.first)) { $0.enqueues = [request, request] }
-    #expect(outcome.reason == (full == .otherWorker ? .queueFull : nil))
+    #expect(outcome.reason == (full == .otherWorker || full == .version10 ? .queueFull : nil))
     #expect(node.send(.enqueue, request).reason == .queueFull)
   }
 
@@ -141,15 +141,16 @@ import Units
     }
   }
 
-  @Test func leaseThatKeepsBeingDroppedIsCounted() throws {
-    var (node, grant) = try start()
+  @Test(arguments: [10, 11] as [UInt32])
+  func leaseThatKeepsBeingDroppedIsCounted(version: UInt32) throws {
+    var (node, grant) = try start(version: version)
     for _ in 0..<3 {
       drop(grant, &node)
       node.machine = try node.reloaded()
       grant = try next(after: grant, &node)
     }
     drop(grant, &node)
-    #expect(node.finished(grant.execution)?.reason == "POISONED")
+    #expect(node.finished(grant.execution)?.reason == (version == 10 ? nil : "POISONED"))
   }
 
   @Test func leaseKnowsTheLastAttemptAndTheResultLimit() throws {

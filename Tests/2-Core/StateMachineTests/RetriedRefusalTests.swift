@@ -22,12 +22,13 @@ import Units
     #expect(node.send(.enqueue, request, key: "k").isDeferred, "the success is the stored answer")
   }
 
-  @Test func otherRefusalsAreNotStored() {
-    var node = SingleNode()
+  @Test(arguments: [10, 11] as [UInt32])
+  func otherRefusalsAreStoredOnlyUpToVersion10(version: UInt32) {
+    var node = SingleNode(version: version)
     let request = EnqueueRequest(job: "one", payload: Bytes("{}".utf8))
     #expect(node.send(.enqueue, request, key: "k").reason == .notFound)
     _ = node.job("one")
-    #expect(node.send(.enqueue, request, key: "k").isSuccess)
+    #expect(node.send(.enqueue, request, key: "k").isSuccess == (version == 11))
     #expect(node.send(.enqueue, request, key: "k").isDeferred)
   }
 }

@@ -101,10 +101,11 @@ import Units
     #expect(try node.runToEnd() == (isBackfill ? "build" : "build | mail"))
   }
 
-  @Test func nothingFollowsWithoutASchedule() throws {
-    var node = SingleNode.backfilling()
+  @Test(arguments: [(UInt32(11), true), (12, false)])
+  func nothingFollowsWithoutAScheduleOrUnderVersion11(version: UInt32, isScheduled: Bool) throws {
+    var node = SingleNode.backfilling(version: version)
     node.listen()
-    _ = node.enqueue("a")
+    if isScheduled { node.fire(node.machine.allSchedules[0].id) } else { _ = node.enqueue("a") }
     node.complete(try #require(node.startAll().first)) { $0.events = [EventDraft(name: "vm.up")] }
     let grant = try #require(node.startAll().first)
     #expect(node.storedExecution(grant.execution.text).due == nil)

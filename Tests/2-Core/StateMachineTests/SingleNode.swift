@@ -1,4 +1,3 @@
-import Conversion
 import Glibc
 import Messages
 import Testing
@@ -49,11 +48,8 @@ struct SingleNode {
   /// Whether the leader's decisions about alerts follow each entry at once.
   var decidesAlerts = true
   private var generator: SeededGenerator
-  /// Applies the entries of machine versions that this build no longer runs.
-  var converter: Converter?
 
-  /// - Parameter version: the machine version that applies from the first entry on. The entries of an
-  ///   old version pass through `Converter`, which gives a test the state of an upgraded cluster.
+  /// - Parameter version: the machine version that applies from the first entry on.
   init(
     seed: UInt64 = 1, wantsAnswers: Bool = true, version: UInt32 = StateMachine.newestVersion
   ) {
@@ -72,7 +68,7 @@ struct SingleNode {
     for command in commands { batch.append(command) }
     batch.stamp(time: clock, seed: generator.next(), takesSmallStep: takesSmallStep)
     let outcomes = apply(entry: batch.bytes)
-    if decidesAlerts, !machine.needsConversion, machine.time == clock, machine.undecidedAlerts > 0 {
+    if decidesAlerts, machine.time == clock, machine.undecidedAlerts > 0 {
       let own = output
       decidesAlerts = false
       while let command = alertDecisions() { apply([command], after: .microseconds(1)) }
@@ -85,14 +81,7 @@ struct SingleNode {
   mutating func apply(entry: Bytes) -> [CommandOutcome] {
     log.append(entry)
     output.removeAll()
-    if machine.needsConversion(toApply: entry) {
-      var converter = converter ?? Converter(machine, cluster: "")
-      converter.machine = machine
-      converter.apply(index: machine.index.next(), term: term, batch: entry, into: &output)
-      (machine, self.converter) = (converter.machine, converter)
-    } else {
-      machine.apply(index: machine.index.next(), term: term, batch: entry, into: &output)
-    }
+    machine.apply(index: machine.index.next(), term: term, batch: entry, into: &output)
     for change in output.changes {
       if change.isFresh {
         #expect(store[change.key] == nil, "a fresh key was there: \(change.key)")
@@ -131,10 +120,6 @@ struct SingleNode {
   }
 
   // MARK: Shorthands
-
-  mutating func raiseVersion(to version: UInt32) {
-    propose(.raiseVersion, RaiseVersionCommand(version).encoded())
-  }
 
   mutating func job(_ name: String, _ change: (inout Job) -> Void = { _ in }) -> CommandOutcome {
     var job = Job(name: name, handler: "run")

@@ -87,7 +87,7 @@ import Units
     case .listJobs, .summarizeJobs, .listQueues, .listEvents, .listModules, .listWorkers,
       .getWorker, .eventRange,
       .storedEvents, .knownKeys,
-      .keyedAnswer, .getBundle, .bundleChunk, .getSettings, .listSettingsHistory,
+      .keyedAnswer, .getBundle, .bundleChunk, .getSettings, .listSettingsHistory, .retention,
       .listTokens, .listBindings, .getIssuer, .listIssuers,
       .listAudit, .unmaskedAudit, .logSurvey, .listFreezes, .barrier, .weeklySummary:
       []

@@ -154,9 +154,10 @@ import Units
 
   // MARK: The start deadline
 
-  @Test(arguments: [Attempt.Outcome.failed, .snoozed, .interrupted])
-  func startDeadlineEndsWithTheFirstStart(outcome: Attempt.Outcome) throws {
-    var node = SingleNode()
+  @Test(arguments: [MachineVersion.v9, .v10], [Attempt.Outcome.failed, .snoozed, .interrupted])
+  func startDeadlineEndsWithTheFirstStart(version: MachineVersion, outcome: Attempt.Outcome) throws
+  {
+    var node = SingleNode(version: version.rawValue)
     _ = node.job("a") { $0.timeouts = Timeouts(startWithin: .seconds(5)) }
     _ = node.session()
     let id = try node.newExecution("a")
@@ -164,7 +165,7 @@ import Units
     node.tick(after: .seconds(6))
     node.fail(grant, outcome)
     node.tick(after: .seconds(2))
-    #expect(node.finished(id) == nil)
+    #expect(node.finished(id)?.state == (version == .v9 ? .expired : nil))
   }
 
   @Test func startDeadlineOutlastsAnAttemptThatNeverStarted() throws {

@@ -1,4 +1,4 @@
-import MessageSchema
+import APISchema
 import Synchronization
 import Testing
 

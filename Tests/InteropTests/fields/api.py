@@ -6,7 +6,6 @@ import pkgutil
 import queue
 
 import grpc
-from google.api import annotations_pb2
 from google.protobuf import json_format, message_factory
 
 import carillon.v1
@@ -34,17 +33,11 @@ def encoded(text):
     return base64.b64encode(text.encode() if isinstance(text, str) else text).decode()
 
 
-def is_write(method):
-    """Whether the method's request becomes a command in the log."""
-    options = method.GetOptions().Extensions
-    return not options[annotations_pb2.http].get and not options[options_pb2.no_command]
-
-
 def leaves(method):
     """Each field and enum value of a request, as (path, descriptor, what its options say).
 
     The options say "refused", "deleted", "output" or nothing. A value's path ends with `=NAME`."""
-    writes = is_write(method)
+    is_write = method.GetOptions().Extensions[options_pb2.method_since] > 0
 
     def walk(message, prefix, outer):
         for field in message.fields:
@@ -52,14 +45,14 @@ def leaves(method):
             inner = field.message_type
             if options[options_pb2.output_only]:
                 yield path, field, "output"
-            elif writes and options[options_pb2.until]:
+            elif is_write and options[options_pb2.until]:
                 yield path, field, "deleted"
-            elif writes and options[options_pb2.not_stored]:
+            elif is_write and not options[options_pb2.since]:
                 yield path, field, "refused"
             elif field.enum_type:
                 for value in field.enum_type.values[1:]:
-                    refused = value.GetOptions().Extensions[options_pb2.value_not_stored]
-                    yield f"{path}={value.name}", field, "refused" if writes and refused else ""
+                    since = value.GetOptions().Extensions[options_pb2.value_since]
+                    yield f"{path}={value.name}", field, "refused" if is_write and not since else ""
             elif is_own(inner) and inner not in outer:
                 yield from walk(inner, path + ".", [*outer, inner])
             else:

@@ -1,6 +1,6 @@
 // Made by tools/generate from proto/carillon/v1/consumers.proto; do not edit.
 // swift-format-ignore-file
-internal import CWireMessages
+internal import CMessages
 internal import CProtobufC
 public import Units
 
@@ -913,6 +913,54 @@ extension Consumer: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.expired_dead_letters = expiredDeadLetters
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("name", name)
+    writer.field("id", id)
+    writer.field("version", version)
+    writer.field("mode", mode)
+    writer.field("filter", filter)
+    writer.field("maxInFlight", maxInFlight)
+    writer.field("maxDeliveries", maxDeliveries)
+    writer.field("acknowledgeTimeout", acknowledgeTimeout)
+    writer.field("backoff", backoff)
+    writer.field("description", description)
+    writer.field("pause", pause)
+    writer.field("job", job)
+    writer.field("coalesce", coalesce)
+    writer.field("reenter", reenter)
+    writer.field("laggingAfter", laggingAfter)
+    writer.field("createTime", createTime)
+    writer.field("updateTime", updateTime)
+    writer.field("labels", labels: labels)
+    writer.field("creator", creator)
+    switch start {
+    case .startOffset(let value):
+      writer.present("startOffset", value)
+    case .startTime(let value):
+      writer.present("startTime", value)
+    case nil: break
+    }
+    writer.field("acknowledgedOffset", acknowledgedOffset)
+    writer.field("deliveredOffset", deliveredOffset)
+    writer.field("lag", lag)
+    writer.field("inFlight", inFlight)
+    writer.field("deadLetters", deadLetters)
+    writer.field("oldestPendingTime", oldestPendingTime)
+    writer.field("cutTime", cutTime)
+    writer.field("redeliveries", redeliveries)
+    writer.field("lost", lost)
+    writer.field("counting", counting)
+    writer.field("acknowledged", acknowledged)
+    writer.field("coalesced", coalesced)
+    writer.field("waiting", waiting)
+    writer.field("lastDeliveryTime", lastDeliveryTime)
+    writer.field("lagging", lagging)
+    writer.field("author", author)
+    writer.field("expiredDeadLetters", expiredDeadLetters)
+    writer.endObject()
+  }
 }
 
 extension CreateConsumerRequest: @unsafe ProtobufCBacked {
@@ -950,6 +998,13 @@ extension CreateConsumerRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("consumer", consumer)
+    writer.field("validateOnly", validateOnly)
+    writer.endObject()
+  }
 }
 
 extension GetConsumerRequest: @unsafe ProtobufCBacked {
@@ -982,6 +1037,12 @@ extension GetConsumerRequest: @unsafe ProtobufCBacked {
     if !consumer.isEmpty {
       unsafe c.pointee.consumer = Writing.bytes(consumer)
     }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("consumer", consumer)
+    writer.endObject()
   }
 }
 
@@ -1026,6 +1087,15 @@ extension ListConsumersRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.order_by = Writing.bytes(orderBy)
     }
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("pageSize", pageSize)
+    writer.field("pageToken", pageToken)
+    writer.field("filter", filter)
+    writer.field("orderBy", orderBy)
+    writer.endObject()
+  }
 }
 
 extension ListConsumersResponse: @unsafe ProtobufCBacked {
@@ -1065,6 +1135,13 @@ extension ListConsumersResponse: @unsafe ProtobufCBacked {
     if !nextPageToken.isEmpty {
       unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
     }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("consumers", consumers)
+    writer.field("nextPageToken", nextPageToken)
+    writer.endObject()
   }
 }
 
@@ -1109,6 +1186,15 @@ extension UpdateConsumerRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("consumer", consumer)
+    writer.field("updateMask", mask: updateMask)
+    writer.field("expectedVersion", expectedVersion)
+    writer.field("validateOnly", validateOnly)
+    writer.endObject()
+  }
 }
 
 extension DeleteConsumerRequest: @unsafe ProtobufCBacked {
@@ -1145,6 +1231,14 @@ extension DeleteConsumerRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("consumer", consumer)
+    writer.field("expectedVersion", expectedVersion)
+    writer.field("validateOnly", validateOnly)
+    writer.endObject()
   }
 }
 
@@ -1187,6 +1281,14 @@ extension PauseConsumerRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.until_time = Writing.instant(untilTime)
     }
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("consumer", consumer)
+    writer.field("note", note)
+    writer.field("untilTime", untilTime)
+    writer.endObject()
+  }
 }
 
 extension ResumeConsumerRequest: @unsafe ProtobufCBacked {
@@ -1219,6 +1321,12 @@ extension ResumeConsumerRequest: @unsafe ProtobufCBacked {
     if !consumer.isEmpty {
       unsafe c.pointee.consumer = Writing.bytes(consumer)
     }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("consumer", consumer)
+    writer.endObject()
   }
 }
 
@@ -1271,6 +1379,20 @@ extension SeekConsumerRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.expected_version = expectedVersion
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("consumer", consumer)
+    switch to {
+    case .offset(let value):
+      writer.present("offset", value)
+    case .time(let value):
+      writer.present("time", value)
+    case nil: break
+    }
+    writer.field("expectedVersion", expectedVersion)
+    writer.endObject()
+  }
 }
 
 extension Delivery: @unsafe ProtobufCBacked {
@@ -1318,6 +1440,16 @@ extension Delivery: @unsafe ProtobufCBacked {
       unsafe c.pointee.acknowledge_timeout = Writing.timeout(acknowledgeTimeout)
     }
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("event", event)
+    writer.field("token", token)
+    writer.field("count", count)
+    writer.field("deadlineTime", deadlineTime)
+    writer.field("acknowledgeTimeout", acknowledgeTimeout)
+    writer.endObject()
+  }
 }
 
 extension FetchRequest: @unsafe ProtobufCBacked {
@@ -1356,6 +1488,14 @@ extension FetchRequest: @unsafe ProtobufCBacked {
     if let wait {
       unsafe c.pointee.wait = Writing.timeout(wait)
     }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("consumer", consumer)
+    writer.field("count", count)
+    writer.field("wait", wait)
+    writer.endObject()
   }
 }
 
@@ -1399,6 +1539,13 @@ extension FetchResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.gap = Writing.message(gap)
     }
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("deliveries", deliveries)
+    writer.field("gap", gap)
+    writer.endObject()
+  }
 }
 
 extension DeliveryMark: @unsafe ProtobufCBacked {
@@ -1431,6 +1578,13 @@ extension DeliveryMark: @unsafe ProtobufCBacked {
     unsafe carillon__v1__delivery_mark__init(c)
     unsafe c.pointee.offset = offset
     unsafe c.pointee.token = token
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("offset", offset)
+    writer.field("token", token)
+    writer.endObject()
   }
 }
 
@@ -1489,6 +1643,23 @@ extension ConsumeRequest: @unsafe ProtobufCBacked {
     case nil: break
     }
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("sequence", sequence)
+    switch message {
+    case .open(let value):
+      writer.present("open", value)
+    case .credit(let value):
+      writer.present("credit", value)
+    case .acknowledge(let value):
+      writer.present("acknowledge", value)
+    case .reject(let value):
+      writer.present("reject", value)
+    case nil: break
+    }
+    writer.endObject()
+  }
 }
 
 extension ConsumeRequest.Open: @unsafe ProtobufCBacked {
@@ -1522,6 +1693,12 @@ extension ConsumeRequest.Open: @unsafe ProtobufCBacked {
       unsafe c.pointee.consumer = Writing.bytes(consumer)
     }
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("consumer", consumer)
+    writer.endObject()
+  }
 }
 
 extension ConsumeRequest.Credit: @unsafe ProtobufCBacked {
@@ -1552,6 +1729,12 @@ extension ConsumeRequest.Credit: @unsafe ProtobufCBacked {
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__consume_request__credit__init(c)
     unsafe c.pointee.count = count
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("count", count)
+    writer.endObject()
   }
 }
 
@@ -1588,6 +1771,12 @@ extension ConsumeRequest.Marks: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_marks = marks.count
       unsafe c.pointee.marks = Writing.messages(marks)
     }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("marks", marks)
+    writer.endObject()
   }
 }
 
@@ -1634,6 +1823,15 @@ extension ConsumeRequest.Rejection: @unsafe ProtobufCBacked {
       unsafe c.pointee.reason = Writing.bytes(reason)
     }
     unsafe c.pointee.final = final ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("marks", marks)
+    writer.field("delay", delay)
+    writer.field("reason", reason)
+    writer.field("final", final)
+    writer.endObject()
   }
 }
 
@@ -1690,6 +1888,22 @@ extension ConsumeResponse: @unsafe ProtobufCBacked {
     case nil: break
     }
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    switch message {
+    case .delivery(let value):
+      writer.present("delivery", value)
+    case .result(let value):
+      writer.present("result", value)
+    case .gap(let value):
+      writer.present("gap", value)
+    case .mark(let value):
+      writer.present("mark", value)
+    case nil: break
+    }
+    writer.endObject()
+  }
 }
 
 extension ConsumeResponse.Result: @unsafe ProtobufCBacked {
@@ -1734,6 +1948,14 @@ extension ConsumeResponse.Result: @unsafe ProtobufCBacked {
       unsafe c.pointee.unknown = Writing.messages(unknown)
     }
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("sequence", sequence)
+    writer.field("error", error)
+    writer.field("unknown", unknown)
+    writer.endObject()
+  }
 }
 
 extension AcknowledgeRequest: @unsafe ProtobufCBacked {
@@ -1776,6 +1998,14 @@ extension AcknowledgeRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.up_to_offset = upToOffset
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("consumer", consumer)
+    writer.field("marks", marks)
+    writer.field("upToOffset", upToOffset)
+    writer.endObject()
+  }
 }
 
 extension AcknowledgeResponse: @unsafe ProtobufCBacked {
@@ -1813,6 +2043,13 @@ extension AcknowledgeResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_unknown = unknown.count
       unsafe c.pointee.unknown = Writing.messages(unknown)
     }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("acknowledgedOffset", acknowledgedOffset)
+    writer.field("unknown", unknown)
+    writer.endObject()
   }
 }
 
@@ -1864,6 +2101,16 @@ extension RejectRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.final = final ? 1 : 0
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("consumer", consumer)
+    writer.field("marks", marks)
+    writer.field("delay", delay)
+    writer.field("reason", reason)
+    writer.field("final", final)
+    writer.endObject()
+  }
 }
 
 extension RejectResponse: @unsafe ProtobufCBacked {
@@ -1899,6 +2146,12 @@ extension RejectResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_unknown = unknown.count
       unsafe c.pointee.unknown = Writing.messages(unknown)
     }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("unknown", unknown)
+    writer.endObject()
   }
 }
 
@@ -1940,6 +2193,13 @@ extension ReleaseDeliveriesRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.marks = Writing.messages(marks)
     }
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("consumer", consumer)
+    writer.field("marks", marks)
+    writer.endObject()
+  }
 }
 
 extension ReleaseDeliveriesResponse: @unsafe ProtobufCBacked {
@@ -1975,6 +2235,12 @@ extension ReleaseDeliveriesResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_unknown = unknown.count
       unsafe c.pointee.unknown = Writing.messages(unknown)
     }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("unknown", unknown)
+    writer.endObject()
   }
 }
 
@@ -2020,6 +2286,14 @@ extension ExtendDeliveriesRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.duration = Writing.timeout(duration)
     }
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("consumer", consumer)
+    writer.field("marks", marks)
+    writer.field("duration", duration)
+    writer.endObject()
+  }
 }
 
 extension ExtendDeliveriesResponse: @unsafe ProtobufCBacked {
@@ -2059,6 +2333,13 @@ extension ExtendDeliveriesResponse: @unsafe ProtobufCBacked {
     if let deadlineTime {
       unsafe c.pointee.deadline_time = Writing.instant(deadlineTime)
     }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("unknown", unknown)
+    writer.field("deadlineTime", deadlineTime)
+    writer.endObject()
   }
 }
 
@@ -2104,6 +2385,15 @@ extension DeadLetter: @unsafe ProtobufCBacked {
     if let time {
       unsafe c.pointee.time = Writing.instant(time)
     }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("event", event)
+    writer.field("deliveries", deliveries)
+    writer.field("reason", reason)
+    writer.field("time", time)
+    writer.endObject()
   }
 }
 
@@ -2152,6 +2442,16 @@ extension ListDeadLettersRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.consumer = Writing.bytes(consumer)
     }
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("pageSize", pageSize)
+    writer.field("pageToken", pageToken)
+    writer.field("filter", filter)
+    writer.field("orderBy", orderBy)
+    writer.field("consumer", consumer)
+    writer.endObject()
+  }
 }
 
 extension ListDeadLettersResponse: @unsafe ProtobufCBacked {
@@ -2191,6 +2491,13 @@ extension ListDeadLettersResponse: @unsafe ProtobufCBacked {
     if !nextPageToken.isEmpty {
       unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
     }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("deadLetters", deadLetters)
+    writer.field("nextPageToken", nextPageToken)
+    writer.endObject()
   }
 }
 
@@ -2233,6 +2540,14 @@ extension RequeueDeadLettersRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("consumer", consumer)
+    writer.field("selection", selection)
+    writer.field("validateOnly", validateOnly)
+    writer.endObject()
+  }
 }
 
 extension DiscardDeadLettersRequest: @unsafe ProtobufCBacked {
@@ -2273,5 +2588,13 @@ extension DiscardDeadLettersRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.selection = Writing.message(selection)
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("consumer", consumer)
+    writer.field("selection", selection)
+    writer.field("validateOnly", validateOnly)
+    writer.endObject()
   }
 }

@@ -1,6 +1,6 @@
 // Made by tools/generate from proto/carillon/v1/events.proto; do not edit.
 // swift-format-ignore-file
-internal import CWireMessages
+internal import CMessages
 internal import CProtobufC
 public import Units
 
@@ -740,6 +740,29 @@ extension Event: @unsafe ProtobufCBacked {
       unsafe c.pointee.not_before_time = Writing.instant(notBeforeTime)
     }
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("id", id)
+    writer.field("offset", offset)
+    writer.field("name", name)
+    writer.field("payload", json: payload, contentType: contentType)
+    writer.field("contentType", contentType)
+    writer.field("source", source)
+    writer.field("key", key)
+    writer.field("time", time)
+    writer.field("causation", causation)
+    writer.field("correlation", correlation)
+    writer.field("system", system)
+    writer.field("replayed", replayed)
+    writer.field("creator", creator)
+    writer.field("headers", labels: headers)
+    writer.field("executions", executions)
+    writer.field("trace", trace)
+    writer.field("redacted", redacted)
+    writer.field("notBeforeTime", notBeforeTime)
+    writer.endObject()
+  }
 }
 
 extension PublishEventsRequest: @unsafe ProtobufCBacked {
@@ -777,6 +800,13 @@ extension PublishEventsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.events = Writing.messages(events)
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("events", events)
+    writer.field("validateOnly", validateOnly)
+    writer.endObject()
   }
 }
 
@@ -817,6 +847,13 @@ extension PublishEventsResponse: @unsafe ProtobufCBacked {
     if !challenge.isEmpty {
       unsafe c.pointee.challenge = Writing.bytes(challenge)
     }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("items", items)
+    writer.field("challenge", challenge)
+    writer.endObject()
   }
 }
 
@@ -862,6 +899,15 @@ extension PublishEventsResponse.Item: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.duplicate = duplicate ? 1 : 0
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("id", id)
+    writer.field("offset", offset)
+    writer.field("executions", executions)
+    writer.field("duplicate", duplicate)
+    writer.endObject()
+  }
 }
 
 extension GetEventRequest: @unsafe ProtobufCBacked {
@@ -895,6 +941,12 @@ extension GetEventRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.event = Writing.bytes(event)
     }
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("event", event)
+    writer.endObject()
+  }
 }
 
 extension CancelEventRequest: @unsafe ProtobufCBacked {
@@ -927,6 +979,12 @@ extension CancelEventRequest: @unsafe ProtobufCBacked {
     if !event.isEmpty {
       unsafe c.pointee.event = Writing.bytes(event)
     }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("event", event)
+    writer.endObject()
   }
 }
 
@@ -977,6 +1035,16 @@ extension EventFilter: @unsafe ProtobufCBacked {
       unsafe c.pointee.predicate = Writing.bytes(predicate)
     }
     unsafe c.pointee.include_system = includeSystem ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("names", names)
+    writer.field("source", source)
+    writer.field("key", key)
+    writer.field("predicate", predicate)
+    writer.field("includeSystem", includeSystem)
+    writer.endObject()
   }
 }
 
@@ -1032,6 +1100,19 @@ extension ListEventsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.source = Writing.bytes(source)
     }
     unsafe c.pointee.delayed = delayed ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("pageSize", pageSize)
+    writer.field("pageToken", pageToken)
+    writer.field("filter", filter)
+    writer.field("orderBy", orderBy)
+    writer.field("name", name)
+    writer.field("omitPayloads", omitPayloads)
+    writer.field("source", source)
+    writer.field("delayed", delayed)
+    writer.endObject()
   }
 }
 
@@ -1092,6 +1173,18 @@ extension ListEventsResponse: @unsafe ProtobufCBacked {
     unsafe c.pointee.last_offset = lastOffset
     unsafe c.pointee.delayed_count = delayedCount
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("events", events)
+    writer.field("nextPageToken", nextPageToken)
+    writer.field("counts", counts)
+    writer.field("note", note)
+    writer.field("firstOffset", firstOffset)
+    writer.field("lastOffset", lastOffset)
+    writer.field("delayedCount", delayedCount)
+    writer.endObject()
+  }
 }
 
 extension SubscribeRequest: @unsafe ProtobufCBacked {
@@ -1147,6 +1240,21 @@ extension SubscribeRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.history_only = historyOnly ? 1 : 0
     unsafe c.pointee.progress_marks = progressMarks ? 1 : 0
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    switch start {
+    case .offset(let value):
+      writer.present("offset", value)
+    case .startTime(let value):
+      writer.present("startTime", value)
+    case nil: break
+    }
+    writer.field("filter", filter)
+    writer.field("historyOnly", historyOnly)
+    writer.field("progressMarks", progressMarks)
+    writer.endObject()
+  }
 }
 
 extension SubscribeResponse: @unsafe ProtobufCBacked {
@@ -1197,6 +1305,20 @@ extension SubscribeResponse: @unsafe ProtobufCBacked {
     case nil: break
     }
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    switch item {
+    case .event(let value):
+      writer.present("event", value)
+    case .gap(let value):
+      writer.present("gap", value)
+    case .mark(let value):
+      writer.present("mark", value)
+    case nil: break
+    }
+    writer.endObject()
+  }
 }
 
 extension SubscribeResponse.Gap: @unsafe ProtobufCBacked {
@@ -1236,6 +1358,15 @@ extension SubscribeResponse.Gap: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.count = count
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("firstOffset", firstOffset)
+    writer.field("lastOffset", lastOffset)
+    writer.field("reason", reason)
+    writer.field("count", count)
+    writer.endObject()
+  }
 }
 
 extension SubscribeResponse.Mark: @unsafe ProtobufCBacked {
@@ -1268,6 +1399,13 @@ extension SubscribeResponse.Mark: @unsafe ProtobufCBacked {
     unsafe carillon__v1__subscribe_response__mark__init(c)
     unsafe c.pointee.offset = offset
     unsafe c.pointee.live = live ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("offset", offset)
+    writer.field("live", live)
+    writer.endObject()
   }
 }
 
@@ -1306,6 +1444,14 @@ extension TraceEventRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.depth = depth
     unsafe c.pointee.limit = limit
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("id", id)
+    writer.field("depth", depth)
+    writer.field("limit", limit)
+    writer.endObject()
+  }
 }
 
 extension TraceEventResponse: @unsafe ProtobufCBacked {
@@ -1343,6 +1489,13 @@ extension TraceEventResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.nodes = Writing.messages(nodes)
     }
     unsafe c.pointee.more = more
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("nodes", nodes)
+    writer.field("more", more)
+    writer.endObject()
   }
 }
 
@@ -1404,6 +1557,23 @@ extension TraceEventResponse.Node: @unsafe ProtobufCBacked {
     case nil: break
     }
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("id", id)
+    writer.field("parent", parent)
+    writer.field("depth", depth)
+    switch kind {
+    case .event(let value):
+      writer.present("event", value)
+    case .execution(let value):
+      writer.present("execution", value)
+    case .stopped(let value):
+      writer.present("stopped", value)
+    case nil: break
+    }
+    writer.endObject()
+  }
 }
 
 extension TraceEventResponse.TracedEvent: @unsafe ProtobufCBacked {
@@ -1446,6 +1616,15 @@ extension TraceEventResponse.TracedEvent: @unsafe ProtobufCBacked {
     if let time {
       unsafe c.pointee.time = Writing.instant(time)
     }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("name", name)
+    writer.field("offset", offset)
+    writer.field("key", key)
+    writer.field("time", time)
+    writer.endObject()
   }
 }
 
@@ -1503,6 +1682,18 @@ extension TraceEventResponse.TracedExecution: @unsafe ProtobufCBacked {
     if !error.isEmpty {
       unsafe c.pointee.error = Writing.bytes(error)
     }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("job", job)
+    writer.field("state", state)
+    writer.field("duration", duration)
+    writer.field("schedule", schedule)
+    writer.field("dueTime", dueTime)
+    writer.field("lateness", lateness)
+    writer.field("error", error)
+    writer.endObject()
   }
 }
 
@@ -1572,6 +1763,24 @@ extension ReplayEventsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.rate = Writing.message(rate)
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("firstOffset", firstOffset)
+    writer.field("lastOffset", lastOffset)
+    writer.field("range", range)
+    writer.field("filter", filter)
+    switch into {
+    case .consumer(let value):
+      writer.present("consumer", value)
+    case .job(let value):
+      writer.present("job", value)
+    case nil: break
+    }
+    writer.field("rate", rate)
+    writer.field("validateOnly", validateOnly)
+    writer.endObject()
   }
 }
 
@@ -1697,6 +1906,33 @@ extension EventType: @unsafe ProtobufCBacked {
       unsafe c.pointee.warnings = Writing.all(warnings)
     }
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("name", name)
+    writer.field("id", id)
+    writer.field("version", version)
+    writer.field("description", description)
+    writer.field("schema", json: schema, contentType: "")
+    writer.field("retention", retention)
+    writer.field("hardCapBytes", hardCapBytes)
+    writer.field("consumersWin", consumersWin)
+    writer.field("module", module)
+    writer.field("owner", owner)
+    writer.field("createTime", createTime)
+    writer.field("updateTime", updateTime)
+    writer.field("labels", labels: labels)
+    writer.field("creator", creator)
+    writer.field("firstOffset", firstOffset)
+    writer.field("count", count)
+    writer.field("bytes", bytes)
+    writer.field("system", system)
+    writer.field("emitters", emitters)
+    writer.field("listeners", listeners)
+    writer.field("consumers", consumers)
+    writer.field("warnings", warnings)
+    writer.endObject()
+  }
 }
 
 extension CreateEventTypeRequest: @unsafe ProtobufCBacked {
@@ -1734,6 +1970,13 @@ extension CreateEventTypeRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("eventType", eventType)
+    writer.field("validateOnly", validateOnly)
+    writer.endObject()
+  }
 }
 
 extension GetEventTypeRequest: @unsafe ProtobufCBacked {
@@ -1766,6 +2009,12 @@ extension GetEventTypeRequest: @unsafe ProtobufCBacked {
     if !eventType.isEmpty {
       unsafe c.pointee.event_type = Writing.bytes(eventType)
     }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("eventType", eventType)
+    writer.endObject()
   }
 }
 
@@ -1810,6 +2059,15 @@ extension ListEventTypesRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.order_by = Writing.bytes(orderBy)
     }
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("pageSize", pageSize)
+    writer.field("pageToken", pageToken)
+    writer.field("filter", filter)
+    writer.field("orderBy", orderBy)
+    writer.endObject()
+  }
 }
 
 extension ListEventTypesResponse: @unsafe ProtobufCBacked {
@@ -1849,6 +2107,13 @@ extension ListEventTypesResponse: @unsafe ProtobufCBacked {
     if !nextPageToken.isEmpty {
       unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
     }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("eventTypes", eventTypes)
+    writer.field("nextPageToken", nextPageToken)
+    writer.endObject()
   }
 }
 
@@ -1893,6 +2158,15 @@ extension UpdateEventTypeRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("eventType", eventType)
+    writer.field("updateMask", mask: updateMask)
+    writer.field("expectedVersion", expectedVersion)
+    writer.field("validateOnly", validateOnly)
+    writer.endObject()
+  }
 }
 
 extension DeleteEventTypeRequest: @unsafe ProtobufCBacked {
@@ -1929,5 +2203,13 @@ extension DeleteEventTypeRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("eventType", eventType)
+    writer.field("expectedVersion", expectedVersion)
+    writer.field("validateOnly", validateOnly)
+    writer.endObject()
   }
 }

@@ -1,6 +1,6 @@
 // Made by tools/generate from proto/google/rpc/error_details.proto; do not edit.
 // swift-format-ignore-file
-internal import CWireMessages
+internal import CMessages
 internal import CProtobufC
 public import Units
 
@@ -182,6 +182,14 @@ extension Google.ErrorInfo: @unsafe ProtobufCBacked {
       }
     }
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("reason", reason)
+    writer.field("domain", domain)
+    writer.field("metadata", labels: metadata)
+    writer.endObject()
+  }
 }
 
 extension Google.RetryInfo: @unsafe ProtobufCBacked {
@@ -213,6 +221,12 @@ extension Google.RetryInfo: @unsafe ProtobufCBacked {
     if let retryDelay {
       unsafe c.pointee.retry_delay = Writing.timeout(retryDelay)
     }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("retryDelay", retryDelay)
+    writer.endObject()
   }
 }
 
@@ -248,6 +262,12 @@ extension Google.QuotaFailure: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_violations = violations.count
       unsafe c.pointee.violations = Writing.messages(violations)
     }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("violations", violations)
+    writer.endObject()
   }
 }
 
@@ -285,6 +305,13 @@ extension Google.QuotaFailure.Violation: @unsafe ProtobufCBacked {
       unsafe c.pointee.description = Writing.bytes(description)
     }
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("subject", subject)
+    writer.field("description", description)
+    writer.endObject()
+  }
 }
 
 extension Google.PreconditionFailure: @unsafe ProtobufCBacked {
@@ -319,6 +346,12 @@ extension Google.PreconditionFailure: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_violations = violations.count
       unsafe c.pointee.violations = Writing.messages(violations)
     }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("violations", violations)
+    writer.endObject()
   }
 }
 
@@ -360,6 +393,14 @@ extension Google.PreconditionFailure.Violation: @unsafe ProtobufCBacked {
       unsafe c.pointee.description = Writing.bytes(description)
     }
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("type", type)
+    writer.field("subject", subject)
+    writer.field("description", description)
+    writer.endObject()
+  }
 }
 
 extension Google.BadRequest: @unsafe ProtobufCBacked {
@@ -394,6 +435,12 @@ extension Google.BadRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_field_violations = fieldViolations.count
       unsafe c.pointee.field_violations = Writing.messages(fieldViolations)
     }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("fieldViolations", fieldViolations)
+    writer.endObject()
   }
 }
 
@@ -430,6 +477,13 @@ extension Google.BadRequest.FieldViolation: @unsafe ProtobufCBacked {
     if !description.isEmpty {
       unsafe c.pointee.description = Writing.bytes(description)
     }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("field", field)
+    writer.field("description", description)
+    writer.endObject()
   }
 }
 
@@ -475,6 +529,15 @@ extension Google.ResourceInfo: @unsafe ProtobufCBacked {
       unsafe c.pointee.description = Writing.bytes(description)
     }
   }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("resourceType", resourceType)
+    writer.field("resourceName", resourceName)
+    writer.field("owner", owner)
+    writer.field("description", description)
+    writer.endObject()
+  }
 }
 
 extension Google.Help: @unsafe ProtobufCBacked {
@@ -509,6 +572,12 @@ extension Google.Help: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_links = links.count
       unsafe c.pointee.links = Writing.messages(links)
     }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("links", links)
+    writer.endObject()
   }
 }
 
@@ -545,5 +614,12 @@ extension Google.Help.Link: @unsafe ProtobufCBacked {
     if !url.isEmpty {
       unsafe c.pointee.url = Writing.bytes(url)
     }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("description", description)
+    writer.field("url", url)
+    writer.endObject()
   }
 }

@@ -1,4 +1,4 @@
-internal import CWireMessages
+internal import CMessages
 public import Units
 
 /// A map in a request that has too many entries.

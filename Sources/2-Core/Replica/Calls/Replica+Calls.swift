@@ -137,7 +137,7 @@ extension Replica {
 
   mutating func accepted(_ id: ProposalID, _ position: LogPosition) {
     if membershipAccepted(id, position) { return }
-    if let lane = proposals.offered { proposals.accept(lane, at: position) }
+    proposals.accept(proposals.offered, at: position)
   }
 
   mutating func rejected(_ id: ProposalID, _ why: Rejection) { membershipRejected(id, why) }

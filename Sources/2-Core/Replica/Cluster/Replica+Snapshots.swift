@@ -126,7 +126,6 @@ extension Replica {
     }
     if position != nil {
       leadership.snapshotArrived(at: peer)
-      leadership.progress.followers[peer]?.snapshotArrivedAt = now
     } else if isLeader {
       leadership.snapshotFailed(to: peer, at: now)
       leadership.catchUps.removeAll { $0.peer == peer }
@@ -166,24 +165,19 @@ extension Replica {
     precondition(
       machine.index == position.index && machine.term == position.term,
       "the snapshot at \(position) holds the state at \(machine.index)/\(machine.term)")
-    replaceState(with: machine)
-    if position.index > committed.index { committed = position }
-    if !snapshots.keepsLog { log.window.reset(next: position.index.next()) }
-    raftStep(.snapshotInstalled(position))
-  }
-
-  mutating func replaceState(with machine: StateMachine) {
     snapshots.isInstalling = false
     let state = self.machine.mutations
     self.machine = machine
     self.machine.mutations = state
-    isStalled = machine.needsConversion
+    if position.index > committed.index { committed = position }
     if !mutations.contains(.keepsOldChanges) { overlay.removeAll() }
     let number = store.number
-    store = StoreProgress(index: machine.index)
+    store = StoreProgress(index: position.index)
     store.number = number
+    if !snapshots.keepsLog { log.window.reset(next: position.index.next()) }
     log.forgetReplay()
     digests.removeAll()
     digests.freezesAt = nil
+    raftStep(.snapshotInstalled(position))
   }
 }

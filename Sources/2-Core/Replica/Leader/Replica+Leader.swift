@@ -82,7 +82,7 @@ extension Replica {
   mutating func lead() {
     readClock()
     updateCommonDiskLevel()
-    guard isReady else { return prepareState() }
+    guard isReady else { return }
     continueMembershipChange()
     raiseVersion()
     handOverIfClockIsOff()

@@ -1,7 +1,7 @@
 // Made by tools/generate from proto/; do not edit.
 // swift-format-ignore-file
 
-import MessageSchema
+import APISchema
 import Messages
 import Units
 

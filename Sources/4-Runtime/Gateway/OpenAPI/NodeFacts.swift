@@ -1,4 +1,4 @@
-import MessageSchema
+import APISchema
 import Messages
 
 /// Facts about the node's behaviour that `proto/` does not express.

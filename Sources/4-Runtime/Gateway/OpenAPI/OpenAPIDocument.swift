@@ -1,4 +1,4 @@
-import MessageSchema
+import APISchema
 import Messages
 import Units
 

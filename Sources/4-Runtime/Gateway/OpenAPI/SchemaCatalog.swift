@@ -1,4 +1,4 @@
-import MessageSchema
+import APISchema
 import Messages
 
 /// The JSON Schemas of the messages that the routes use. Each message has one schema for responses,
@@ -8,7 +8,8 @@ struct SchemaCatalog {
 
   private let schema: Schema
   private var made: [String: JSON] = [:]
-  /// The messages that occur in write requests. Only in these does a node reject unsupported values.
+  /// The messages that occur in write requests. In these, the option `since` determines which
+  /// fields are supported.
   private var written: Set<String> = []
 
   init(_ schema: Schema, routes: [Route]) {
@@ -34,7 +35,7 @@ struct SchemaCatalog {
   func describe(_ value: JSON, as field: Field, of type: MessageType, _ text: JSON?) -> JSON {
     guard written.contains(type.name) else { return value.adding(["description": text]) }
     guard case .enumeration(let index) = field.kind,
-      case let names = schema.enums[index].unsupportedValues, !names.isEmpty
+      case let names = schema.enums[index].valuesWithoutSince, !names.isEmpty
     else { return value.adding(["description": text]) }
     let note = "Unsupported values: \(names.joined(separator: ", "))."
     return value.adding([

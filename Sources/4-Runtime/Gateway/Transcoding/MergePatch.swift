@@ -1,5 +1,4 @@
-import MessageSchema
-import Messages
+import APISchema
 import Units
 
 /// A body of type `application/merge-patch+json` (RFC 7396). A merge patch merges objects at every

@@ -1,4 +1,4 @@
-import MessageSchema
+import APISchema
 import Messages
 
 /// Derives the update mask of a PATCH from the fields in its body.

@@ -1,4 +1,3 @@
-import MessageSchema
 public import Messages
 import Synchronization
 public import Units

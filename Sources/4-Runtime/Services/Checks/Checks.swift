@@ -89,7 +89,9 @@ struct Checks: Sendable {
   }
 
   /// Whether apply treats this schedule expression as `at_boot`.
-  func meansBoot(_ schedule: String?) -> Bool { schedule == Job.bootSchedule }
+  func meansBoot(_ schedule: String?) -> Bool {
+    schedule == Job.bootSchedule && version.follows(.bootJobs)
+  }
 
   func schedule(_ schedule: Schedule?, at path: String) throws(Failure) {
     guard let schedule else {
@@ -145,7 +147,11 @@ struct Checks: Sendable {
       if isStored || storedExpressions.contains(text) {
         return try Recurrence(parsing: text, anchor: anchor)
       }
-      return try Recurrence(checking: text, anchor: anchor)
+      // Before version 3, the leader may be a node of release 0.1.0, which must be able to parse
+      // the expression.
+      return try Recurrence(
+        checking: text, anchor: anchor,
+        allowsWraparound: version.follows(.wrappingCronRanges))
     } catch {
       throw Checks.failure(error, at: field)
     }

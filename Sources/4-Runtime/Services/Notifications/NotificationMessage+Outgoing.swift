@@ -240,7 +240,8 @@ extension JobNotice {
     }
   }
 
-  /// The description of a failure, or of a notification without `health`.
+  /// The description of a failure, or of a notification without `health`, such as those of machine
+  /// version 9.
   fileprivate var sentence: String {
     if job.isEmpty, kind != .output {
       return "too many notifications were waiting to list each job separately"

@@ -1,4 +1,4 @@
-internal import MessageSchema
+internal import APISchema
 internal import Messages
 internal import StateMachine
 

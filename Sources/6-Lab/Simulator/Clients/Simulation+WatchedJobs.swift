@@ -38,7 +38,8 @@ extension Simulation {
   /// changes one of them.
   func driveWatchedJobs() {
     queue.add(.client(.watchedJobs), at: now + .milliseconds(isHealed ? 200 : 500))
-    guard let leader, let machine = nodes[leader].replicaBox?.read({ $0.machine })
+    guard let leader, let machine = nodes[leader].replicaBox?.read({ $0.machine }),
+      machine.version.follows(.jobHealth)
     else { return }
     let jobs = (WatchedJobs.scheduled + [WatchedJobs.step]).compactMap {
       machine.answer(.getJob, GetJobRequest(job: $0), as: Job.self)
@@ -63,7 +64,7 @@ extension Simulation {
       }
     } else if WatchedJobs.schedules.allSatisfy({ machine.schedule(named: $0) != nil }) {
       changeWatchedJob()
-      if handlesIncidents { handleIncident(in: machine) }
+      if handlesIncidents, machine.version.follows(.incidents) { handleIncident(in: machine) }
     } else {
       setUpWatchedJobs(hasJobs: !jobs.isEmpty)
     }

@@ -47,7 +47,9 @@ extension FieldTable<Job> {
       "approval.expires_after", \.approval.orEmpty.expiresAfter, "approval/expiresAfter",
       .duration(max: maxApprovalWait)
     ) { value, field throws(Refusal) in _ = try Bounds.check(span: value, field, maxApprovalWait) },
-    row("approval.approvers", \.approval.orEmpty.approvers, "approval/approvers", .texts) {
+    row(
+      "approval.approvers", \.approval.orEmpty.approvers, "approval/approvers", .texts, since: .v12
+    ) {
       names, field throws(Refusal) in
       guard names.count <= AccessValidation.maxItems else {
         throw .tooMany(field, count: names.count, maximum: AccessValidation.maxItems)
@@ -60,7 +62,8 @@ extension FieldTable<Job> {
         }
       }
     },
-    row("approval.not_editor", \.approval.orEmpty.notEditor, "approval/notEditor", .flag),
+    row(
+      "approval.not_editor", \.approval.orEmpty.notEditor, "approval/notEditor", .flag, since: .v12),
   ]
 }
 

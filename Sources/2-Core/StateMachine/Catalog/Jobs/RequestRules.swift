@@ -37,7 +37,8 @@ extension StateMachine {
   /// an execution.
   @inline(__always)
   func tracksRequester(of job: Int32) -> Bool {
-    tracksAllRequesters || hasRequestRules(job)
-      || jobs[version: jobs[job: job].current].definition.policy.flow != nil
+    version.follows(.deduplicationAndApproval)
+      && (tracksAllRequesters || hasRequestRules(job)
+        || jobs[version: jobs[job: job].current].definition.policy.flow != nil)
   }
 }

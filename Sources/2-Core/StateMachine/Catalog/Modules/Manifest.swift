@@ -88,13 +88,16 @@ struct Manifest {
 
   private mutating func addEmitter(_ item: ManifestObject) throws(Refusal) {
     let event = try item.text("event") ?? ""
-    if let refusal = Names.refuse(event: event, item.field("event")) { throw refusal }
+    if let refusal = Names.refuse(event: event, item.field("event"), at: version) {
+      throw refusal
+    }
     emitters.append(Label(event, try item.text("description") ?? ""))
-    declarations.append(try EmitterDeclaration(item))
+    if version.follows(.eventTypes) { declarations.append(try EmitterDeclaration(item)) }
   }
 
   private func handler(_ item: ManifestObject) throws(Refusal) -> ModuleState.Handler {
-    if let refusal = Names.refuse(job: try item.text("name") ?? "", item.field("name")) {
+    if let refusal = Names.refuse(job: try item.text("name") ?? "", item.field("name"), at: version)
+    {
       throw refusal
     }
     var job = try job(item)
@@ -111,7 +114,9 @@ struct Manifest {
   /// gives it one.
   private func subscription(_ item: ManifestObject) throws(Refusal) -> ModuleState.Subscription {
     let pattern = try item.text("event") ?? ""
-    if let refusal = Names.refuse(pattern: pattern, item.field("event")) { throw refusal }
+    if let refusal = Names.refuse(pattern: pattern, item.field("event"), at: version) {
+      throw refusal
+    }
     let job = try job(item)
     guard job.payloadSchema.isEmpty || job.parameters != nil else {
       throw .badLaunch(

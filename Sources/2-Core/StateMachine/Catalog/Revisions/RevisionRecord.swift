@@ -17,10 +17,12 @@ struct JobSnapshot: Hashable, Sendable {
   }
 
   /// The job as it was written. Updates are applied to this message.
-  var source: Job {
+  func source(at version: UInt32) -> Job {
     var job = definition.message
     (job.name, job.enabled) = (definition.name, definition.isEnabled)
-    if job.resources == nil, definition.limits != AttemptLimits() {
+    if version.follows(.completeJobMessages), job.resources == nil,
+      definition.limits != AttemptLimits()
+    {
       job.resources = definition.resourceLimits
     }
     setTiming(of: &job)

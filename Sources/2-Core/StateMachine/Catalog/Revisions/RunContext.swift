@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// What an ended execution ran with.
+/// What an ended execution ran with. It is stored from machine version 10 on.
 struct RunContext: Hashable, Sendable {
   struct SecretVersion: Hashable, Sendable {
     var name: String

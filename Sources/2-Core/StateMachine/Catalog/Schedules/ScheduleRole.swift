@@ -1,6 +1,7 @@
 public import Units
 
-/// How a live execution affects the overlap policy of its schedule.
+/// How a live execution affects the overlap policy of its schedule. Before machine version 9, every
+/// execution is `own`.
 enum ScheduleRole: UInt8, Hashable, Sendable {
   /// A scheduled or triggered run. The overlap policy decides what happens to the next scheduled
   /// run.
@@ -70,7 +71,7 @@ extension StateMachine {
   /// If each date has work of its own, repairing one must not cost another, so a requeue counts as a
   /// backfill.
   func overlapRole(_ role: ScheduleRole, in index: Int) -> ScheduleRole {
-    guard role == .requeue, version.follows(settled: .requeuesSpareDates),
+    guard role == .requeue, version.follows(.requeuesSpareDates),
       let job = jobs.slot(of: schedules[index].job), dependsOnDate(jobs[job: job].name)
     else { return role }
     return .backfill

@@ -111,7 +111,8 @@ extension Rendering {
         untilTime: time(state.pausedUntil), permanent: state.isPausePermanent)
     }
     schedule.nextRunTime = state.isActive && state.nextRun != .distantFuture ? state.nextRun : nil
-    schedule.nextRunSkipped = state.skipsNextRun
+    schedule.nextRunSkipped =
+      machine.version.follows(.skippedNextRunsAreShown) && state.skipsNextRun
     if !state.problem.isEmpty { schedule.warnings = [state.problem] }
     if state.isActive, state.nextRun == .distantFuture, state.next != .distantFuture {
       schedule.warnings.append(

@@ -17,7 +17,8 @@ extension StateMachine {
       ),
       value: try sealedValue(of: given))
     try merge(given, into: &secret, mask: [])
-    if given.modules.isEmpty, !ownUsers(ofSecret: given.name).isEmpty,
+    if version.follows(.ownSecretsAreReserved), given.modules.isEmpty,
+      !ownUsers(ofSecret: given.name).isEmpty,
       jobs.order.allSatisfy({ jobVersion(of: $0, usingSecret: given.name) == nil })
     {
       secret.definition.noJobs = true
@@ -88,7 +89,7 @@ extension StateMachine {
     let isSet: KeyValuePairs = [
       "value": !given.value.isEmpty, "description": !given.description.isEmpty,
       "modules": !given.modules.isEmpty, "no_jobs": given.noJobs, "labels": !given.labels.isEmpty,
-      "admin_only": given.adminOnly,
+      "admin_only": given.adminOnly && version.follows(.syncing),
     ]
     for path in mask.isEmpty ? isSet.filter(\.value).map(\.key) : mask {
       switch path {
@@ -97,7 +98,8 @@ extension StateMachine {
       case "description": secret.definition.description = given.description
       case "modules": secret.definition.modules = given.modules
       case "no_jobs": secret.definition.noJobs = given.noJobs
-      case "admin_only": secret.definition.adminOnly = given.adminOnly
+      case "admin_only" where version.follows(.syncing):
+        secret.definition.adminOnly = given.adminOnly
       case "labels": secret.definition.labels = given.labels
       default: throw .notUpdatable(.secret, path: path)
       }

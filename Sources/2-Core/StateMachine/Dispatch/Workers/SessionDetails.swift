@@ -1,7 +1,8 @@
 public import Messages
 public import Units
 
-/// The deadline and note that an operator gave when draining a worker.
+/// The deadline and note that an operator gave when draining a worker. Stored from machine version
+/// 9 on.
 public struct DrainOrder: Hashable, Sendable {
   /// When the attempts that are still running are interrupted.
   public internal(set) var deadline: Instant?
@@ -25,7 +26,8 @@ public struct DrainOrder: Hashable, Sendable {
   }
 }
 
-/// The handlers for which a session's worker reported a version or a bundle.
+/// The handlers for which a session's worker reported a version or a bundle. Stored from machine
+/// version 9 on.
 struct HandlerBuilds: Hashable, Sendable {
   private var handlers: [HandlerName] = []
 
@@ -93,8 +95,9 @@ extension StateMachine {
     guard let index = sessions.index(of: executions[slot].session),
       executions[slot].placement != nil
         || jobs[version: executions[slot].version].requirements?.concernsHost == true
-        || !sessions[index].capabilities.bootId.isEmpty
-        || !sessions[index].host.isEmpty || sessions[index].hasNamedHost
+        || version.follows(.listedHosts) && !sessions[index].capabilities.bootId.isEmpty
+        || version.follows(.hostsOfAllAttempts)
+          && (!sessions[index].host.isEmpty || sessions[index].hasNamedHost)
     else { return "" }
     return executions[slot].addedHost.isEmpty
       ? sessions[index].hostLabel : executions[slot].addedHost

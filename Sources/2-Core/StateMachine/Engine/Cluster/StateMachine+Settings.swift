@@ -15,7 +15,9 @@ extension StateMachine {
     var new = try SettingsValidation.read(
       message, over: settings, request.updateMask, version: version)
     try checkNew(new.logBucket)
-    if request.validateOnly { return answer(output) { Rendering.settings(new).encoded() } }
+    if request.validateOnly {
+      return answer(output) { Rendering.settings(new, at: version).encoded() }
+    }
     // A job that had a bucket's credentials could read the logs or the payloads of all other jobs.
     for (name, old) in [
       (new.logBucket.secret, settings.logBucket.secret),
@@ -39,12 +41,12 @@ extension StateMachine {
       text.member("principal", new.author)
       announce("settings.updated", key: "settings", text, principal: new.author, &output)
     }
-    return answer(output) { Rendering.settings(settings).encoded() }
+    return answer(output) { Rendering.settings(settings, at: version).encoded() }
   }
 }
 
 extension Rendering {
-  static func settings(_ own: MachineSettings) -> Settings {
+  static func settings(_ own: MachineSettings, at version: UInt32) -> Settings {
     func duration(_ value: UInt64) -> TimeSpan { .milliseconds(Int64(clamping: value)) }
     var settings = Settings(version: own.number)
     settings.updateTime = time(own.updated)
@@ -77,11 +79,17 @@ extension Rendering {
       failed: rule(own.keepFailed, own.failedBound),
       cancelled: rule(own.keepCancelled, own.cancelledBound), keepLast: own.keepLast)
     settings.eventRetention = rule(own.keepEvents, own.eventBound)
-    settings.auditAge = duration(own.keepAudit)
-    settings.consumers = UInt32(clamping: own.consumers)
-    settings.flowDepth = UInt32(clamping: own.flowDepth)
-    settings.flowWidth = UInt32(clamping: own.flowWidth)
-    settings.scheduledDeadLetters = UInt32(clamping: own.scheduledDeadLetters)
+    // Omit settings that the machine version does not have, so that a client can send back what it
+    // has read without being refused.
+    if version.follows(.accessControl) { settings.auditAge = duration(own.keepAudit) }
+    if version.follows(.extendedSettings) {
+      settings.consumers = UInt32(clamping: own.consumers)
+      settings.flowDepth = UInt32(clamping: own.flowDepth)
+      settings.flowWidth = UInt32(clamping: own.flowWidth)
+    }
+    if version.follows(.scheduledDeadLetters) {
+      settings.scheduledDeadLetters = UInt32(clamping: own.scheduledDeadLetters)
+    }
     settings.eventsMustBeDeclared = own.eventsMustBeDeclared != 0
     if own.logBucket != LogBucket() { settings.logBucket = own.logBucket }
     if own.backups != BackupSettings() { settings.backups = own.backups }

@@ -11,7 +11,8 @@ extension StateMachine {
     var message = Consumer(name: given.name, version: 1)
     (message.createTime, message.updateTime, message.creator) = (time, time, command.principal)
     if !given.job.isEmpty { message.author = author(command.principal) }
-    let definition = try define(ConsumerDefinition.merge(given, into: message, mask: []))
+    let definition = try define(
+      ConsumerDefinition.merge(given, into: message, mask: [], version: version))
     var start = events.next
     switch given.start {
     case .startOffset(0), nil: break
@@ -37,7 +38,8 @@ extension StateMachine {
     let index = try consumers.resources.find(
       given.reference, field: "consumer.name", expecting: request.expectedVersion)
     let old = consumers[index].definition
-    let merged = try ConsumerDefinition.merge(given, into: old.message, mask: request.updateMask)
+    let merged = try ConsumerDefinition.merge(
+      given, into: old.message, mask: request.updateMask, version: version)
     if request.updateMask.isEmpty, given.start != nil {
       throw .notUpdatable(.consumer, path: "start")
     }
@@ -133,7 +135,7 @@ extension StateMachine {
   }
 
   private func define(_ message: Consumer) throws(Refusal) -> ConsumerDefinition {
-    var definition = try ConsumerDefinition(validating: message)
+    var definition = try ConsumerDefinition(validating: message, at: version)
     if message.job.isEmpty { return definition }
     guard let slot = jobs.slot(nameOrID: message.job), !jobs[job: slot].isDeleting else {
       throw .unknownReference("consumer.job", kind: .job, name: message.job)

@@ -27,6 +27,8 @@ extension StateMachine {
     return nil
   }
 
+  private var deliveryTime: Instant? { version.follows(.consumerLag) ? time : nil }
+
   mutating func deliver(_ command: DeliverCommand, _ output: inout ApplyOutput) -> CommandOutcome {
     guard let index = consumers.resources.index(of: command.consumer),
       consumers[index].progress.revision == command.revision, obstacle(at: consumers[index]) == nil
@@ -38,7 +40,7 @@ extension StateMachine {
     }
     var delivered: [PendingEvent] = []
     var gap = ConsumerGap()
-    consumers.change(index) { [time, mutations, logIndex = entry.index] consumer in
+    consumers.change(index) { [time, deliveryTime, mutations, logIndex = entry.index] consumer in
       let deadline = time + (consumer.definition.message.acknowledgeTimeout ?? .zero)
       let count = min(command.count, consumer.credit)
       for offset in command.offered where delivered.count < count {
@@ -47,7 +49,7 @@ extension StateMachine {
             || mutations.contains(.ignoresKeyOrder) && item.phase == .waiting
         else { continue }
         item.due = deadline
-        consumer.beginDelivery(of: &item, at: logIndex, time: time, &output)
+        consumer.beginDelivery(of: &item, at: logIndex, time: deliveryTime, &output)
         delivered.append(item)
       }
       swap(&gap, &consumer.progress.gap)
@@ -104,8 +106,8 @@ extension StateMachine {
     }
     item.execution = execution
     consumers.deliveries[execution] = (consumers[index].id, item.offset)
-    consumers.change(index) { [time, logIndex = entry.index] in
-      $0.beginDelivery(of: &item, at: logIndex, time: time, &output)
+    consumers.change(index) { [deliveryTime, logIndex = entry.index] in
+      $0.beginDelivery(of: &item, at: logIndex, time: deliveryTime, &output)
     }
   }
 }

@@ -34,7 +34,8 @@ extension StateMachine {
   func listDelayedEvents(_ request: ListEventsRequest, _ visibility: Visibility) throws(Failure)
     -> QueryStep
   {
-    if !request.name.isEmpty, let refusal = Names.refuse(pattern: request.name, "name") {
+    if !request.name.isEmpty, let refusal = Names.refuse(pattern: request.name, "name", at: version)
+    {
       return .refused(refusal)
     }
     let page = try Page(

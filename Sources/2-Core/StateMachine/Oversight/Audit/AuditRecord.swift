@@ -13,10 +13,11 @@ public struct AuditRecord: Hashable, Sendable {
   public var code = StatusCode.ok
   /// The raw value of a refusal's `Reason`, or `requested`.
   public var reason = ""
-  /// The request's `note` or `reason` field.
+  /// The request's `note` or `reason` field. Recorded from machine version 9 on.
   var note = ""
-  /// The email address or name of an issuer's user.
+  /// The email address or name of an issuer's user. Recorded from machine version 10 on.
   var displayName = ""
+  /// Recorded from machine version 11 on.
   var details: Boxed<AuditDetails>?
   /// The number of identical calls that this record represents.
   public var count: UInt64 = 1

@@ -29,7 +29,8 @@ extension StateMachine {
   @inline(never)
   func auditStart(of command: Invocation) -> AuditStart? {
     let values = command.item.auditValues
-    guard !command.kind.has(.floods) || command.kind == .executeJob || !values.isEmpty
+    guard version.follows(.auditValues),
+      !command.kind.has(.floods) || command.kind == .executeJob || !values.isEmpty
     else { return nil }
     var start = AuditStart(details: AuditDetails(values: values), position: entry.position)
     var slots: [Int32] = []

@@ -48,7 +48,10 @@ public struct ClusterMonitor: Sendable {
     func isMeasurable(_ finding: ClusterFinding) -> Bool {
       !isClockWrong || !ClusterMonitor.timedChecks.contains(finding.check)
     }
-    let current = machine.observations(adding: observed, at: now)
+    var current = machine.observations(adding: observed, at: now)
+    for index in current.indices where !machine.version.follows(.leaderDecidesAlerts) {
+      current[index].finding.lastLoss = nil
+    }
     command.raised = raised(among: current.filter { isMeasurable($0.finding) }, stored, at: now)
     let keys = Set(current.map(\.finding.key))
     let absent = stored.filter {
@@ -58,7 +61,7 @@ public struct ClusterMonitor: Sendable {
     for var finding in absent where finding.goneSince == nil && !command.ended.contains(finding.key)
     {
       finding.goneSince = now
-      command.raised.append(finding)
+      if machine.version.follows(.leaderDecidesAlerts) { command.raised.append(finding) }
     }
     if machine.hasOperators {
       unrecorded = []

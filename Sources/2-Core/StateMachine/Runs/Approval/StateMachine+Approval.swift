@@ -76,7 +76,7 @@ extension StateMachine {
       let isAnonymous = state.by == BuiltInPrincipal.anonymous
       throw .approval(ApprovalRefusal(isAnonymous ? .anonymous : .own, principal: state.by))
     }
-    try checkApprover(state.by, of: slot)
+    if version.follows(.namedApprovers) { try checkApprover(state.by, of: slot) }
     guard request.revision == state.revision else {
       throw .approval(ApprovalRefusal(.replaced, revision: state.revision))
     }
@@ -114,7 +114,9 @@ extension StateMachine {
     try Bounds.check(text: note, "note")
     let id = try id(text, "execution")
     guard let slot = executions.slot(of: id) else { throw notLive(id, text) }
-    if !executions[slot].blocks.contains(.approval), hasPartAwaitingApproval(id) {
+    if version.follows(.approvalsOfParts), !executions[slot].blocks.contains(.approval),
+      hasPartAwaitingApproval(id)
+    {
       throw .approval(ApprovalRefusal(.partWaits))
     }
     guard var state = executions[slot].options.approval else {
@@ -139,7 +141,7 @@ extension StateMachine {
     text.member("job", job)
     if !principal.isEmpty { text.member("principal", principal) }
     if let note = live.options.approval?.note, !note.isEmpty { text.member("note", note) }
-    let origin = EventOrigin(of: live, source: StateMachine.systemSource)
+    let origin = EventOrigin(of: live, source: StateMachine.systemSource, at: version)
     return (NewEvent(name: name, key: job, payload: text.closed()), origin)
   }
 
@@ -148,7 +150,7 @@ extension StateMachine {
       return CommandScope([])
     }
     var role = executions[slot].options.approval?.role
-    if role != .admin { role = .approver }
+    if version.follows(.syncing), role != .admin { role = .approver }
     let (job, gates) = (executions[slot].job, executions[slot].options.flow?.gates ?? [])
     let own = gates.isEmpty || requestRules(of: job)?.approval != nil ? [jobs[job: job].id] : []
     return CommandScope(

@@ -1,7 +1,8 @@
 import Messages
 import Units
 
-/// The details that a worker reports about an attempt, apart from its outcome.
+/// The details that a worker reports about an attempt, apart from its outcome. Stored from machine
+/// version 9 on.
 struct AttemptDetails: Hashable, Sendable {
   var signal: UInt32 = 0
   var reason = ""
@@ -12,7 +13,7 @@ struct AttemptDetails: Hashable, Sendable {
   var unenforced: [String] = []
   var logBytes: UInt64 = 0
   var logDroppedBytes: UInt64 = 0
-  /// Whether the log contains only the worker's own messages.
+  /// Whether the log contains only the worker's own messages. Stored from machine version 10 on.
   var hasNoOutput = false
   var host = ""
   var retryDelay = TimeSpan.zero

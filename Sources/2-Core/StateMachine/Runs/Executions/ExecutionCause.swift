@@ -94,9 +94,10 @@ extension NewExecution {
 }
 
 extension LiveExecution {
-  /// The scheduled time that the execution passes on, if it has one.
+  /// Returns the scheduled time that the execution passes on, if it has one.
   @inline(__always)
-  var scheduledTime: ScheduledTime? {
-    schedule != .none && role.isRegular ? ScheduledTime(due: due) : carriedTime
+  func scheduledTime(at version: UInt32) -> ScheduledTime? {
+    guard schedule != .none, role.isRegular else { return carriedTime }
+    return version.follows(.scheduledTimeFollows) ? ScheduledTime(due: due) : nil
   }
 }

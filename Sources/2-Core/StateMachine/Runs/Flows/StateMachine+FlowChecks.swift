@@ -13,7 +13,7 @@ extension StateMachine {
     let own = new.options.flow?.asRequested ?? FlowOptions()
     var options = own
     let kind = merge(flowDefinition(of: new), into: &options, isBoot: new.origin == .boot)
-    if options.policy != own.policy || options.target != own.target {
+    if version.follows(.fixedRuns), options.policy != own.policy || options.target != own.target {
       options.requested = FlowOptions.Requested(policy: own.policy, target: own.target)
     }
     return (options, kind)
@@ -32,9 +32,7 @@ extension StateMachine {
     // In a run host by host, the job's policy applies to the hosts. A failed step ends its host's run.
     if hasSteps, !options.host.isEmpty { return .steps }
     if options.policy == .unspecified { options.policy = definition?.policy ?? .unspecified }
-    if !options.host.isEmpty || options.staysOnHost
-      || hasSteps && !version.follows(settled: .stepsOnHosts)
-    {
+    if !options.host.isEmpty || options.staysOnHost || hasSteps && !version.follows(.stepsOnHosts) {
       return hasSteps ? .steps : .children
     }
     options.target = options.target?.over(definition?.target) ?? definition?.target
@@ -63,11 +61,12 @@ extension StateMachine {
   /// Returns warnings about target fields that have no effect. `Services` cannot produce these,
   /// because the effect of a target without a mode depends on the job.
   func warnings(about target: Target, of job: Int32) -> [String] {
+    guard version.follows(.flows) else { return [] }
     let merged = target.over(flowDefinition(of: job)?.target)
     let launcher = jobs[version: jobs[job: job].current].definition.message.launcher
     return merged.warnings(forLauncher: launcher)
       + (target.mode == .unspecified ? merged.ignoredFieldWarnings : [])
-      + merged.fieldsWithoutWaves.map(\.warning)
+      + (version.follows(.runOptionWarnings) ? merged.fieldsWithoutWaves.map(\.warning) : [])
   }
 
   // MARK: Definitions
@@ -95,7 +94,7 @@ extension StateMachine {
       let name = step.jobName
       // A run also finds a step's job by its ID.
       guard step.runsJob, seen.insert(name).inserted,
-        let slot = version.follows(settled: .rightsFollowWork)
+        let slot = version.follows(.rightsFollowWork)
           ? jobs.slot(nameOrID: name) : jobs.slot(named: name)
       else {
         continue
@@ -129,7 +128,7 @@ extension StateMachine {
   }
 
   func checkFlows(of planned: [NewExecution]) throws(Refusal) {
-    guard planned.contains(where: { mayHaveFlow($0) }) else { return }
+    guard version.follows(.flows), planned.contains(where: { mayHaveFlow($0) }) else { return }
     var demand = Demand(
       walk: StepWalk(maxDepth: Int(settings.flowDepth), maxWidth: Int(settings.flowWidth)) { name in
         (try? job(name, "")).map { jobs[version: jobs[job: $0].current].definition }

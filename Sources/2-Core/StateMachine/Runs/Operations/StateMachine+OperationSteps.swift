@@ -72,21 +72,20 @@ extension StateMachine {
   private mutating func touch(
     _ step: OperationStepCommand, for operation: inout OperationRecord, _ output: inout ApplyOutput
   ) -> Bool {
-    let isPurge =
-      version.follows(settled: .operationsCoverWholeRuns) && operation.spec.kind == .purge
+    let isPurge = version.follows(.operationsCoverWholeRuns) && operation.spec.kind == .purge
+    let spares = step.sparesStartedFlows && version.follows(.cancellationSparesFlows)
     var (begun, busy) = ([RecordID: Bool](), [RecordID: Bool]())
     for id in step.executions {
       let slot = executions.slot(of: id)
       if let slot,
         executions[slot].briefState & step.liveStates == 0
           || isPurge && isSparedByPurge(slot, known: &begun)
-          || step.sparesStartedFlows
-            && isSparedByCancellation(slot, of: step.liveStates, &begun, &busy)
+          || spares && isSparedByCancellation(slot, of: step.liveStates, &begun, &busy)
           || operation.spec.kind == .cancel && !step.cancelsRuns
             && isCleanupPart(executions[slot].options.flow)
       {
         operation.skipped += 1
-      } else if let slot, version.follows(settled: .operationsCoverWholeRuns), step.cancelsRuns,
+      } else if let slot, version.follows(.operationsCoverWholeRuns), step.cancelsRuns,
         mayChange(job: jobs[job: executions[slot].job].id, operation)
       {
         let stopsRunning = step.liveStates & LiveBrief.running != 0
@@ -131,7 +130,7 @@ extension StateMachine {
       removeReady(before)
       makeReady(executions[slot], at: slot)
     }
-    if version.follows(settled: .flowsWaitByPriority), flows[before.id]?.progress.stage == .queued {
+    if version.follows(.flowsWaitByPriority), flows[before.id]?.progress.stage == .queued {
       flows.update(before.id, &output) { $0.line.priority = priority }
     }
     putLive(slot, &output)
@@ -225,7 +224,7 @@ extension StateMachine {
     (new.queue, new.priority) = (ownQueue(ofSchedule: index), ownPriority(ofSchedule: index))
     new.origin = .backfill
     new.backfill = operation.id
-    if version.follows(settled: .backfillRoles) {
+    if version.follows(.backfillRoles) {
       new.role = operation.spec.backfill.overlap == .allow ? .parallelBackfill : .backfill
     }
     new.principal = operation.creator

@@ -1,4 +1,4 @@
-import MessageSchema
+import APISchema
 import Messages
 
 /// Orders the fields of a job's form by relevance, and adds suggestions from the cluster.

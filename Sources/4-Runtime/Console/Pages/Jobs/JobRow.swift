@@ -1,4 +1,4 @@
-import MessageSchema
+import APISchema
 import Messages
 
 typealias JobRow = FormRow<Job>

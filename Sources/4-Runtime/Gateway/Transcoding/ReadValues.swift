@@ -1,0 +1,28 @@
+import APISchema
+import Units
+
+/// Lets a client read a resource, change a field under only one of its two names, and write the
+/// whole resource back. A response has a hash of each such field in its member `asRead`. If the two
+/// names then have different values, the unchanged value is ignored.
+///
+/// The result depends only on the request and not on the stored resource, so a retry has the same
+/// meaning.
+struct ReadValues {
+  static let name = "asRead"
+  static let key = Bytes("\"\(name)\":".utf8)
+
+  private var hashes: [Substring] = []
+
+  init() {}
+
+  init(_ text: String) { hashes = text.prefix(bytes: 256).split(separator: ".") }
+
+  /// - Parameter encoded: The encoded field, including its tag.
+  func contains(_ field: Field, _ encoded: Bytes) -> Bool {
+    hashes.contains(ReadValues.hash(field, encoded)[...])
+  }
+
+  static func hash(_ field: Field, _ encoded: Bytes) -> String {
+    String(Hash128(of: Bytes(field.name.utf8) + encoded).low >> 24, radix: 36)
+  }
+}
