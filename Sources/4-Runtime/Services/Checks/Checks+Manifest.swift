@@ -9,15 +9,17 @@ extension Checks {
   func problems(of manifest: Bytes) -> ValidateManifestResponse {
     typealias Problem = ValidateManifestResponse.Problem
     var response = ValidateManifestResponse()
-    var omitsProblems = false
+    var omitted: Set<String> = []
     let omission = Problem(
       reason: "PROBLEMS_OMITTED",
       message: "the manifest may have more errors; fix the ones listed and validate it again",
       warning: true)
     func add(_ pointer: String, _ reason: Reason, _ message: String) {
       // Finding a position reads the whole text, so this also limits the work.
-      omitsProblems = response.problems.count == ManifestCheck.maximum
-      if omitsProblems { return }
+      if response.problems.count == ManifestCheck.maximum {
+        omitted.insert(pointer)
+        return
+      }
       let position = JSONPosition(of: pointer, in: manifest)
       response.problems.append(
         Problem(
@@ -44,7 +46,7 @@ extension Checks {
     for index in Checks.pointersToNUL(in: tree, maximum: ManifestCheck.maximum + 1) {
       add(index, .fieldInvalid, Checks.nulMessage)
     }
-    if omitsProblems { response.problems.append(omission) }
+    if !omitted.isEmpty { response.problems.append(omission) }
     guard response.problems.isEmpty else { return response }
     let check = ManifestCheck(manifest, at: version)
     for refusal in check.refusals {
@@ -89,7 +91,7 @@ extension Checks {
     for found in Checks.maskingFailures(in: tree).flatMap(\.violations) {
       add(found.field, .fieldInvalid, found.description)
     }
-    if omitsProblems || !check.isComplete { response.problems.append(omission) }
+    if !omitted.isEmpty || !check.isComplete { response.problems.append(omission) }
     guard response.problems.isEmpty else { return response }
     response.module = check.module
     // These are warnings, because only the stored jobs decide whether an apply rejects the fields.
