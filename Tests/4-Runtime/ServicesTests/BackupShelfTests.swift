@@ -22,6 +22,16 @@ import Units
     #expect(shelf.sorted(names.reversed()) == names)
   }
 
+  @Test func newBackupIsKeptAfterAnEarlierOneOfItsSecondWasDeleted() {
+    var kept: [String] = []
+    for _ in 0..<4 {
+      let new = shelf.name(isBeforeUpgrade: false, besides: kept)
+      let sizes = Dictionary(uniqueKeysWithValues: (kept + [new]).map { ($0, UInt64(1)) })
+      #expect(shelf.surplus(sizes, keep: 1) == kept)
+      kept = [new]
+    }
+  }
+
   @Test func onlyARecentDailyBackupOfThisClusterPostponesTheNext() {
     #expect(!shelf.isDue([name(hoursAgo: 23), name(hoursAgo: 47), name(hoursAgo: -500)]))
     for other in [

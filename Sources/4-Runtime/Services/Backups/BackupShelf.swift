@@ -15,12 +15,16 @@ struct BackupShelf: Sendable {
 
   init(cluster: String, at now: Instant) { (prefix, self.now) = ("carillon-\(cluster)-", now) }
 
-  /// Returns a name that no backup has. A failed upload deletes its object, and must not take an
-  /// earlier backup of the same second with it.
+  /// Returns an unused name that sorts after the backups just taken. Otherwise, a failed upload would
+  /// delete an earlier backup of the same second, or the new backup would be deleted as the oldest.
   func name(isBeforeUpgrade: Bool, besides names: [String]) -> String {
     let suffix = isBeforeUpgrade ? Self.upgradeSuffix : ".carillon"
+    let soon = stem(now + .minutes(1))
+    let newest = sorted(names).first { $0 < soon } ?? ""
     var time = now
-    while names.contains(stem(time) + suffix) { time = time + .seconds(1) }
+    while stem(time) + suffix <= newest || names.contains(stem(time) + suffix) {
+      time = time + .seconds(1)
+    }
     return stem(time) + suffix
   }
 
