@@ -112,8 +112,6 @@ let package = Package(
     .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.0"),
     .package(url: "https://github.com/apple/swift-log", from: "1.16.0"),
     .package(url: "https://github.com/apple/swift-metrics", from: "2.13.0"),
-    // Its JSON trait would link all of Foundation, with 40 MB of language data.
-    .package(url: "https://github.com/apple/swift-configuration", from: "1.4.0", traits: []),
     .package(url: "https://github.com/apple/swift-http-types.git", from: "1.8.0"),
     .package(url: "https://github.com/swift-server/swift-service-lifecycle", from: "2.13.0"),
     .package(url: "https://github.com/hummingbird-project/hummingbird", from: "2.28.0", traits: []),
@@ -140,18 +138,22 @@ add(
     systemModule("CArchive", pkgConfig: "libarchive", package: "libarchive-dev"),
     systemModule("CCurl", pkgConfig: "libcurl", package: "libcurl4-openssl-dev"),
     systemModule("CYaml", pkgConfig: "yaml-0.1", package: "libyaml-dev"),
-    .target(name: "CChecksums"),
     .target(name: "CLinux"),
     .target(name: "CLazyRocksDB", dependencies: ["CRocksDB"], exclude: ["link.cfg"]),
-    .target(name: "CMessages", dependencies: ["CProtobufC"]),
+    // SwiftPM compiles targets in reverse order of their names. The longest chain of modules begins with
+    // `Messages`, so the names of all its dependencies must sort after CNIOBoringSSL.
+    .target(name: "CUnits"),
+    .target(name: "CWireMessages", dependencies: ["CProtobufC"]),
   ])
 
 // Basic values and the API's messages.
 add(
   "Sources/1-Values",
   [
-    module("Units", ["CChecksums"]),
-    module("Messages", ["Units", "CMessages", "CProtobufC"], exclude: ["DESIGN.md"]),
+    module("Units", ["CUnits"]),
+    module("MessageSchema", ["Units", "CWireMessages"]),
+    module(
+      "Messages", ["Units", "MessageSchema", "CWireMessages", "CProtobufC"], exclude: ["DESIGN.md"]),
   ])
 
 // Logic without input or output.
@@ -161,12 +163,12 @@ add(
     module("Raft", ["Units", deque], exclude: ["DESIGN.md"]),
     module("Journal", ["Units"], exclude: ["DESIGN.md"]),
     module("Cron", ["Units"]),
-    module("APISchema", ["Units", "Messages"]),
     module("JSONSchema", ["Units", "Messages"]),
     module("Masking", ["JSONSchema", "Messages", "Units"]),
     module(
       "StateMachine", ["Units", "Messages", deque, heap, ordered], exclude: ["DESIGN.md"],
       settings: yieldsLargeStructs),
+    module("Conversion", ["StateMachine", "Messages", "Units"]),
     module("Scheduler", ["StateMachine", "Cron", "Units", "Messages", heap]),
     module(
       "Replica",
@@ -191,7 +193,7 @@ add(
       settings: checksExclusivityInDebugOnly),
     module("Sandbox", ["Files", "CLinux", "SystemClock", "Units"]),
     module(
-      "Telemetry", ["Files", "CLinux", "SystemClock", "Units", logging, metrics, http1] + nio),
+      "Telemetry", ["Files", "CLinux", "SystemClock", "Units", logging, metrics] + nio),
     module("Curl", ["CCurl", "Files", "Units", .product(name: "Crypto", package: "swift-crypto")]),
     // Separate from `Telemetry`, so that `clusterctl` and the client library do not link libcurl.
     module("TraceExport", ["CCurl", "Curl", "Telemetry", "Units", logging] + nio + tls),
@@ -199,7 +201,7 @@ add(
     // In this layer, so that the replicated state cannot depend on the version of libyaml.
     module("YAML", ["CYaml", "Messages", "Units"]),
     // Reads, compares and writes job files, for `clusterctl` and the console.
-    module("JobFiles", ["APISchema", "JSONSchema", "Messages", "Units", "YAML"]),
+    module("JobFiles", ["MessageSchema", "JSONSchema", "Messages", "Units", "YAML"]),
     module("Sealing", ["Files", "Certificates", "Units"] + signing),
     module("Notifications", ["Files", "CCurl", "Curl", "Messages", "Units"] + signing),
     module(
@@ -220,14 +222,16 @@ add(
       "Node",
       [
         "Files", "CLinux", "Replica", "Raft", "StateMachine", "Journal", "Storage", "GRPC",
-        "Certificates",
-        "Telemetry", "Messages", "Cron", "SystemClock", "Sealing", "Units", logging, metrics, deque,
+        "MessageSchema", "Certificates",
+        "Telemetry", "Messages", "Cron", "Recovery", "SystemClock", "Sealing", "Units", logging,
+        metrics, deque,
       ]
         + nio, exclude: ["DESIGN.md"]),
     module(
       "Recovery",
       [
-        "Certificates", "Sealing", "Storage", "Journal", "Replica", "Raft", "StateMachine",
+        "Certificates", "Conversion", "Sealing", "Storage", "Journal", "Replica", "Raft",
+        "StateMachine",
         "Messages",
         "Units",
       ]),
@@ -235,7 +239,7 @@ add(
       "Services",
       [
         "Node", "StateMachine", "Scheduler", "Cron", "JSONSchema", "Archives", "GRPC", "Masking",
-        "Messages", "APISchema",
+        "Messages", "MessageSchema",
         "Certificates", "Functions", "Telemetry", "Notifications", "OpenID", "Sealing", "Units",
         "YAML",
         "Curl", "Files", "Storage", "Journal", deque,
@@ -246,13 +250,13 @@ add(
     module(
       "Gateway",
       [
-        "APISchema", "Client", "GRPC", "Certificates", "Messages", "SystemClock", "Units", logging,
-        http1,
+        "MessageSchema", "Client", "GRPC", "Certificates", "Messages", "SystemClock", "Telemetry",
+        "Units", logging, http1,
       ] + http + nio + tls, exclude: ["DESIGN.md"]),
     module(
       "Console",
       [
-        "Gateway", "APISchema", "Client", "Archives", "Cron", "GRPC", "Masking", "Messages",
+        "Gateway", "MessageSchema", "Client", "Archives", "Cron", "GRPC", "Masking", "Messages",
         "Files", "JobFiles", "SystemClock", "Units", "YAML",
       ]
         + http + nio,
@@ -275,7 +279,8 @@ add(
     module(
       "Control",
       [
-        "APISchema", "CLinux", "Certificates", "Client", "Files", "Functions", "GRPC", "JSONSchema",
+        "MessageSchema", "CLinux", "Certificates", "Client", "Files", "Functions", "GRPC",
+        "JSONSchema",
         "JobFiles", "Masking", "Messages", "Sandbox", "Sealing", "SystemClock", "Units", "Worker",
         "YAML",
         arguments,
@@ -285,7 +290,7 @@ add(
     module(
       "ControlMain",
       [
-        "APISchema", "Certificates", "Control", "Cron", "Files", "Functions", "JSONSchema",
+        "MessageSchema", "Certificates", "Control", "Cron", "Files", "Functions", "JSONSchema",
         "JobImport", "Messages",
         "Client", "GRPC", "Recovery", "Sandbox", "Sealing", "StateMachine", "Units", "Worker",
         arguments,
@@ -298,7 +303,6 @@ add(
         "Archives", "Certificates", "Telemetry", "TraceExport", "Messages", "Sealing", "Units",
         arguments, logging,
         metrics,
-        .product(name: "Configuration", package: "swift-configuration"),
         .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
         .product(name: "UnixSignals", package: "swift-service-lifecycle"),
       ] + nio),
@@ -319,7 +323,7 @@ add(
       "Simulator",
       [
         "Replica", "Raft", "StateMachine", "Scheduler", "Journal", "Cron", "Checkers", "Workload",
-        "Messages", "Units",
+        "Conversion", "Messages", "Units",
       ]),
     module("RaftScripts", ["Raft", "Messages", "Units"]),
     module(
@@ -353,7 +357,8 @@ add(
   "Tests/1-Values",
   [
     tests("UnitsTests", ["Units"]),
-    tests("MessagesTests", ["TestKit", "Messages", "Units"], exclude: ["Fixtures"]),
+    tests(
+      "MessagesTests", ["TestKit", "MessageSchema", "Messages", "Units"], exclude: ["Fixtures"]),
   ])
 
 add(
@@ -369,11 +374,15 @@ add(
     tests("CronTests", ["TestKit", "Cron", "Units"], exclude: ["Cases", "Zones"]),
     tests(
       "StateMachineTests",
-      ["TestKit", "StateMachine", "Scheduler", "ReleasedLog", "APISchema", "Messages", "Units"]),
+      [
+        "TestKit", "Conversion", "StateMachine", "Scheduler", "ReleasedLog", "MessageSchema",
+        "Messages", "Units",
+      ]),
     tests(
-      "ReleasedLogTests", ["TestKit", "StateMachine", "ReleasedLog", "Messages", "Units"],
+      "ReleasedLogTests",
+      ["TestKit", "Conversion", "StateMachine", "ReleasedLog", "Messages", "Units"],
       exclude: ["Released"]),
-    module("ReleasedLog", ["StateMachine", "Messages", "Units"]),
+    module("ReleasedLog", ["Conversion", "StateMachine", "Messages", "Units"]),
     program(
       "record-log",
       [
@@ -470,7 +479,7 @@ add(
       "GatewayTests",
       [
         "TestKit", "NetworkTestKit", "Gateway", "Client", "GRPC", "Certificates", "Messages",
-        "APISchema", "Units", logging,
+        "MessageSchema", "Telemetry", "Units", logging,
       ] + http + nio),
     tests("ConsoleTests", ["TestKit", "Console", "Masking", "Messages", "Units"]),
     tests(
@@ -491,7 +500,7 @@ add(
       [
         "TestKit", "Control", "ControlMain", "Console", "Client", "GRPC", "Certificates",
         "Messages", "Units",
-        "APISchema", "StateMachine", "YAML", arguments,
+        "MessageSchema", "StateMachine", "YAML", arguments,
       ]),
     tests(
       "ProcessTests",

@@ -22,7 +22,7 @@ class JobFieldTests(unittest.TestCase):
 
     def add(self, message, field, code=None, passwords=None):
         self.number += 1
-        options = "(since) = 10"
+        options = "(since) = 99"
         if code:
             options += f', (changes_code) = "{code}"'
         if passwords:

@@ -35,7 +35,7 @@ HOST = "127.0.0.1"
 CONSOLE_OFFSET, METRICS_OFFSET = 80, 90
 # Above the default ports of clusterd, and below those of the benchmarks and the Swift tests.
 PORTS = range(10_000, 16_900)
-# A new cluster raises its machine version to this one a moment after its start.
+# The machine version at which this build founds a cluster, and to which it raises an upgraded one.
 MACHINE_VERSION = 13
 # Founds clusters without certificates and access control. Earlier releases ignore this variable, but
 # would reject the flag.

@@ -16,18 +16,19 @@ ADVICE = f"set {VARIABLE} to the directory with the previous release's clusterd 
 
 
 def previous_release() -> Path:
-    """Returns the programs' directory. Skips the test if the variable is not set.
-
-    Programs that are compressed, as in clusterd.xz, are unpacked once, into .build/previous-release.
-    """
+    """Returns the programs' directory. Skips the test if the variable is not set."""
     if not os.environ.get(VARIABLE):
         raise unittest.SkipTest(ADVICE)
-    source = Path(os.environ[VARIABLE]).resolve()
+    return unpacked(Path(os.environ[VARIABLE]).resolve(), ADVICE)
+
+
+def unpacked(source: Path, advice: str) -> Path:
+    """Programs that are compressed, as in clusterd.xz, are unpacked once, into .build/previous-release."""
     if all((source / name).is_file() for name in PROGRAMS):
         return source
     packed = [source / f"{name}.xz" for name in PROGRAMS]
     if not all(path.is_file() for path in packed):
-        raise FileNotFoundError(f"{source} lacks clusterd or clusterctl: {ADVICE}")
+        raise FileNotFoundError(f"{source} lacks clusterd or clusterctl: {advice}")
     digest = hashlib.sha256(b"".join(path.read_bytes() for path in packed)).hexdigest()
     folder = ROOT / ".build/previous-release" / digest[:16]
     folder.mkdir(parents=True, exist_ok=True)

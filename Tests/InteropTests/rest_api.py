@@ -72,12 +72,9 @@ class API:
         assert answer.status == 200, f"{method} {path}: {answer.status} {answer.body!r}"
         return answer.json
 
-    def wait_for_version(self, version):
+    def wait_for_leader(self):
         wait_for_port(self.port)
-        eventually(
-            f"machine version {version}",
-            lambda: int(self.ask("GET", "/cluster").json.get("machineVersion", 0)) >= version,
-        )
+        eventually("a leader", lambda: self.ask("GET", "/cluster").json.get("leader"))
 
     def events(self, path, headers=None):
         """The server-sent events of a stream, each as its fields, with `data` parsed."""

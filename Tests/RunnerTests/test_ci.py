@@ -11,6 +11,8 @@ class CI(Checkout):
         self.assertCountEqual(steps_in(output), self.listed("--ci"))
         self.assertIn(LEFT_OUT, output)
         self.assertNotIn("ReleaseTests/upgrade", output)
+        self.assertIn("The conversion tests were left out", output)
+        self.assertNotIn("ReleaseTests/conversion", output)
         passed = output.count("\nran ") - output.count("\nran tools/setup")
         passed -= output.count("\nran tools/build") + output.count("\nran tools/check")
         self.assertEqual(output.splitlines()[-1], f"{passed} passed, 0 failed")
@@ -22,6 +24,14 @@ class CI(Checkout):
         output = self.run_command(".ci/run")
         self.assertIn(f"Tests/ReleaseTests/upgrade from {previous}\n", output)
         self.assertNotIn(LEFT_OUT, output)
+
+    def test_the_old_releases_are_passed_on_if_they_exist(self):
+        released = self.root.parent / "shared/released"
+        released.mkdir(parents=True)
+        self.define('tests() { echo "$1 from $(printenv CARILLON_OLD_RELEASES)"; }')
+        output = self.run_command(".ci/run")
+        self.assertIn(f"Tests/ReleaseTests/conversion from {released}\n", output)
+        self.assertNotIn("The conversion tests were left out", output)
 
     def test_all_steps_run_after_a_failed_test_and_the_end_names_it(self):
         self.define("step_smoke() { real_tests sh -c 'echo FAIL: lost; false'; }")

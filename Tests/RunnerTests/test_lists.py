@@ -10,13 +10,14 @@ sys.path.insert(0, str(ROOT / "tools/steps"))
 
 import swift_tests  # noqa: E402
 
-UPGRADE = {"CARILLON_PREVIOUS_RELEASE": "/previous"}
+UPGRADE = {"CARILLON_PREVIOUS_RELEASE": "/previous", "CARILLON_OLD_RELEASES": "/released"}
 
 
 def named_tests(command: str) -> list[tuple[Path, list[str]]]:
     """Returns the file of each Python test that a suite's runner is given, and the names within it."""
     command = command.replace("ReleaseTests/upgrade ", "ReleaseTests/upgrades/run ")
-    found = re.fullmatch(r"(Tests/\S+)/run(?: --(?:bin|deb) \S*| --\w+)*(.*)", command)
+    command = command.replace("ReleaseTests/conversion ", "ReleaseTests/conversions/run ")
+    found = re.fullmatch(r"(Tests/\S+)/run(?: --(?:bin|deb|seed) \S*| --\w+)*(.*)", command)
     if not found:
         return []
     folder, names = Path(found[1]), found[2].split()

@@ -33,12 +33,22 @@ import Testing
   /// Otherwise every change of the state machine would recompile these large targets.
   @Test(arguments: ["Console", "Control"])
   func userInterfaceDoesNotDependOnTheStateMachine(_ target: String) {
+    let reached = targets(neededBy: target)
+    #expect(reached.contains("CWireMessages"), "the search must reach indirect dependencies")
+    #expect(!reached.contains("StateMachine"))
+  }
+
+  /// SwiftPM compiles targets in reverse order of their names, and this chain takes the longest.
+  @Test func stateMachineDoesNotWaitForBoringSSL() {
+    #expect(targets(neededBy: "StateMachine").filter { $0 < "CNIOBoringSSL" } == [])
+  }
+
+  private func targets(neededBy target: String) -> Set<String> {
     var (reached, pending) = (Set<String>(), [target])
     while let name = pending.popLast() {
       if reached.insert(name).inserted { pending += table.dependencies[name] ?? [] }
     }
-    #expect(reached.contains("CMessages"), "the search must reach indirect dependencies")
-    #expect(!reached.contains("StateMachine"))
+    return reached
   }
 
   @Test func everyVersionRuleIsUsed() throws {

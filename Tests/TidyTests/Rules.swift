@@ -48,8 +48,8 @@ struct Rules {
 
   /// The files that choose between the flow rules of different machine versions, or store that choice.
   static let mayChooseFlowRules: [String] = [
-    "Sources/2-Core/StateMachine/Versions/FlowRules.swift",
-    "Sources/2-Core/StateMachine/Versions/StateMachine+FlowRules.swift",
+    "Sources/2-Core/StateMachine/Versions/Version12/FlowRules.swift",
+    "Sources/2-Core/StateMachine/Versions/Version12/StateMachine+FlowRules.swift",
     "Sources/2-Core/StateMachine/Runs/Flows/FlowOptions.swift",
   ]
   /// The ways to ask for a run's rules, including tests of the field from which they are derived.
@@ -57,6 +57,9 @@ struct Rules {
     "FlowRules", "flowRules", "isWholeRun", "options.run == .none", "options.run != .none",
     "flow?.run ==", "flow?.run !=",
   ]
+
+  /// The code that may replay the log of an earlier release. A running cluster must not depend on it.
+  static let mayConvert = ["Sources/4-Runtime/Recovery/", "Sources/6-Lab/", "Tests/"]
 
   static func check(_ file: Tree.File, _ table: ImportTable) -> [String] {
     let lines = file.lines
@@ -189,6 +192,10 @@ struct Rules {
       if line.has("\"\"\""), line.ranges(of: "\"\"\"").count % 2 == 1 { isInLiteral.toggle() }
       if isInLiteral || line.hasSuffix("\";") { continue }
       guard line.has("import "), let module = importedModule(line) else { continue }
+      if module == "Conversion", !mayConvert.contains(where: file.path.hasPrefix) {
+        found.append(
+          "\(file.path):\(offset + 1): \(file.target) may not import Conversion: call Recovery")
+      }
       guard !table.allows(module, in: file.target) else { continue }
       let isImpure =
         ImportTable.pure.contains(file.target) && ImportTable.forbiddenInPure.contains(module)

@@ -41,8 +41,10 @@ import Testing
 
         module("Units", []),
         module("Raft", ["Units", deque], exclude: ["DESIGN.md"]),
-        module("Node", ["Raft", "Units"] + nio),
-        tests("RaftTests", ["Raft", "Units"]),
+        module("Node", ["Conversion", "Raft", "Units"] + nio),
+        module("Recovery", ["Conversion"]),
+        module("Simulator", ["Conversion"]),
+        tests("RaftTests", ["Conversion", "Raft", "Units"]),
       """.withLeadingLine)
 
   struct Case: CustomTestStringConvertible, Sendable {
@@ -80,6 +82,10 @@ import Testing
     .good(node, "internal import NIOPosix"),
     .good(node, "import Foundation"),
     .bad(node, "import HeapModule"),
+    .bad(node, "internal import Conversion"),
+    .good("Sources/4-Runtime/Recovery/A.swift", "internal import Conversion"),
+    .good("Sources/6-Lab/Simulator/A.swift", "import Conversion"),
+    .good(test, "import Conversion"),
     .good(test, "@testable import Raft"),
     .bad(test, "@testable import Node"),
     .bad(node, "let x = tr" + "y! f()"),
@@ -98,8 +104,8 @@ import Testing
     .good(node, "if version.follows(.flows), role >= .viewer {}"),
     .bad(machine + "Runs/Flows/A.swift", "if flow.flowRules == .current {}"),
     .bad(machine + "Runs/Flows/A.swift", "guard source.options.run != .none else { return }"),
-    .bad(machine + "Versions/Earlier/Flows/A.swift", "func f(_ rules: FlowRules) {}"),
-    .good(machine + "Versions/FlowRules.swift", "if flow.flowRules == .current {}"),
+    .bad(machine + "Versions/Version12/Flows/A.swift", "func f(_ rules: FlowRules) {}"),
+    .good(machine + "Versions/Version12/FlowRules.swift", "if flow.flowRules == .current {}"),
     .good(machine + "Runs/Flows/A.swift", "advanceByRules(flow: id)  // See `FlowRules`."),
     .bad(raft, "let x: Double = 1"),
     .bad(raft, "let now = Date()"),

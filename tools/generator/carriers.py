@@ -1,4 +1,4 @@
-"""Generates Sources/0-System/CMessages: protoc-c's output, and the descriptor set as a C array.
+"""Generates Sources/0-System/CWireMessages: protoc-c's output, and the descriptor set as a C array.
 
 protoc-c gets descriptors without the parts that Swift does not use (services, options, comments) and with
 two options of its own: no pack helpers, and strings as counted bytes, so that a NUL does not end a
@@ -73,10 +73,10 @@ def make_carriers(files, folder):
             with open(os.path.join(raw, stem + suffix)) as source:
                 content = source.read()
             place = f"include/{stem}.h" if suffix == ".h" else f"generated/{stem}.c"
-            outputs[f"Sources/0-System/CMessages/{place}"] = content
+            outputs[f"Sources/0-System/CWireMessages/{place}"] = content
         headers.append(stem + ".h")
-    outputs["Sources/0-System/CMessages/include/accessors.h"] = accessors(headers, outputs)
-    outputs["Sources/0-System/CMessages/include/CMessages.h"] = umbrella(headers + ["accessors.h"])
+    outputs["Sources/0-System/CWireMessages/include/accessors.h"] = accessors(headers, outputs)
+    outputs["Sources/0-System/CWireMessages/include/CWireMessages.h"] = umbrella(headers + ["accessors.h"])
     return outputs
 
 
@@ -156,4 +156,4 @@ def make_descriptors(files):
     lines.append("const carillon_symbol carillon_symbols[] = {")
     lines += [f'  {{"{symbol}", {file}}},' for symbol, file in symbols]
     lines += ["};", f"const size_t carillon_symbol_count = {len(symbols)};", ""]
-    return {"Sources/0-System/CMessages/generated/descriptors.c": "\n".join(lines)}
+    return {"Sources/0-System/CWireMessages/generated/descriptors.c": "\n".join(lines)}

@@ -37,4 +37,4 @@ def comments(files):
         if docs
     )
     lines += ['    """##', "}", ""]
-    return {"Sources/2-Core/APISchema/Generated/CommentText.swift": "\n".join(lines)}
+    return {"Sources/1-Values/MessageSchema/Generated/CommentText.swift": "\n".join(lines)}

@@ -27,7 +27,7 @@ def row_type(field, messages):
 
 def cases(message, messages, path="", key_path="\\"):
     for field in message.fields:
-        if not field.since or field.until or field.is_output_only or field.has_no_flag:
+        if field.since is None or field.until or field.is_output_only or field.has_no_flag:
             continue
         member = f"{key_path}.{names.property_name(field.name)}"
         if kind := row_type(field, messages):
@@ -42,7 +42,7 @@ def job_rows(messages):
         "// Made by tools/generate from proto/; do not edit.",
         "// swift-format-ignore-file",
         "",
-        "import APISchema",
+        "import MessageSchema",
         "import Messages",
         "import Units",
         "",

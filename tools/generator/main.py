@@ -21,9 +21,9 @@ import swift
 
 ROOTS = ("carillon", "google", "grpc")
 OWNED = (
-    "Sources/2-Core/APISchema/Generated",
-    "Sources/0-System/CMessages/generated",
-    "Sources/0-System/CMessages/include",
+    "Sources/1-Values/MessageSchema/Generated",
+    "Sources/0-System/CWireMessages/generated",
+    "Sources/0-System/CWireMessages/include",
     "Sources/4-Runtime/Console/Generated",
     "Sources/2-Core/Masking/Generated",
     "Sources/3-IO/Functions/Generated",
@@ -33,10 +33,10 @@ OWNED = (
     "proto/node/api",
 )
 BY_HAND = {
-    "Sources/0-System/CMessages/include/arena.h",
-    "Sources/0-System/CMessages/include/descriptors.h",
-    "Sources/0-System/CMessages/include/module.modulemap",
-    "Sources/0-System/CMessages/include/rules.h",
+    "Sources/0-System/CWireMessages/include/arena.h",
+    "Sources/0-System/CWireMessages/include/descriptors.h",
+    "Sources/0-System/CWireMessages/include/module.modulemap",
+    "Sources/0-System/CWireMessages/include/rules.h",
 }
 
 

@@ -43,7 +43,7 @@ def methods(files, rules):
                 f"      isClientStreaming: {str(method.client_streaming).lower()}, "
                 f"isServerStreaming: {str(method.server_streaming).lower()},",
                 f'      request: "{method.input}", response: "{method.output}", routes: [{routes}],',
-                f"      since: {method.since or 'nil'}, {checked})",
+                f"      since: {'nil' if method.since is None else method.since}, {checked})",
             ]
         listed = ", ".join(names.method_name(method.name) for method in service.methods)
         lines += ["", f"    public static let all: [Method] = [{listed}]", "  }", ""]

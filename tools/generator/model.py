@@ -4,12 +4,13 @@ from wire import every, one, packed, parse, text
 
 MESSAGE, ENUM, STRING, BYTES, BOOL = 11, 14, 9, 12, 8
 REPEATED = 3
-JSON_OPTION, SEALED_OPTION, ROLE_OPTION, HTTP_OPTION = 50002, 50001, 50003, 72295728
+JSON_OPTION, ROLE_OPTION, HTTP_OPTION = 50002, 50003, 72295728
 SINCE_OPTION, WORDING_OPTION, OUTPUT_ONLY_OPTION = 50004, 50005, 50008
-VALUE_SINCE_OPTION, METHOD_SINCE_OPTION, FIRST_RELEASE_OPTION = 50006, 50007, 50009
+VALUE_SINCE_OPTION, METHOD_SINCE_OPTION = 50006, 50007
 SIZE_OPTION, NO_FLAG_OPTION = 50010, 50016
 CHANGES_CODE_OPTION, PASSWORDS_OPTION = 50018, 50019
 UNTIL_OPTION, VALUE_UNTIL_OPTION = 50020, 50021
+NOT_STORED_OPTION, VALUE_NOT_STORED_OPTION, NO_COMMAND_OPTION = 50022, 50023, 50024
 
 
 class Docs:
@@ -38,13 +39,12 @@ class Field:
         self.json_name = text(fields, 10)
         options = parse(one(fields, 8, b""))
         self.is_json = bool(one(options, JSON_OPTION, 0))
-        self.is_sealed = bool(one(options, SEALED_OPTION, 0))
-        self.since = one(options, SINCE_OPTION)
+        # The first machine version that acts on the field: 0 if all do, and None if none does.
+        self.since = None if one(options, NOT_STORED_OPTION) else one(options, SINCE_OPTION, 0)
         # Set if the field is deleted, and stays declared only for the apply of an earlier version.
         self.until = one(options, UNTIL_OPTION)
         self.is_wording = bool(one(options, WORDING_OPTION, 0))
         self.is_output_only = bool(one(options, OUTPUT_ONLY_OPTION, 0))
-        self.is_in_first_release = bool(one(options, FIRST_RELEASE_OPTION, 0))
         self.is_size = bool(one(options, SIZE_OPTION, 0))
         self.has_no_flag = bool(one(options, NO_FLAG_OPTION, 0))
         self.changes_code = text(options, CHANGES_CODE_OPTION)
@@ -69,9 +69,8 @@ class Enum:
             options = parse(one(value, 3, b""))
             if one(options, VALUE_UNTIL_OPTION):
                 self.deleted.add(one(value, 2, 0))
-            since = one(options, VALUE_SINCE_OPTION)
-            if since:
-                self.since[one(value, 2, 0)] = since
+            if not one(options, VALUE_NOT_STORED_OPTION):
+                self.since[one(value, 2, 0)] = one(options, VALUE_SINCE_OPTION, 0)
             self.values.append((text(value, 1), one(value, 2, 0), docs.at(path + (2, place))))
 
     def current_names(self) -> list[str]:
@@ -139,7 +138,6 @@ class Method:
         self.output = text(fields, 3).lstrip(".")
         options = parse(one(fields, 4, b""))
         self.role = one(options, ROLE_OPTION, 0)
-        self.since = one(options, METHOD_SINCE_OPTION)
         self.client_streaming = bool(one(fields, 5, 0))
         self.server_streaming = bool(one(fields, 6, 0))
         self.docs = docs
@@ -148,6 +146,10 @@ class Method:
         if rule:
             rule = parse(rule)
             self.routes = [Route(rule)] + [Route(parse(extra)) for extra in every(rule, 11)]
+        is_read = not self.routes or self.routes[0].verb == "GET"
+        is_command = not is_read and not one(options, NO_COMMAND_OPTION)
+        # The first machine version that has the command: 0 if all do, and None if there is no command.
+        self.since = one(options, METHOD_SINCE_OPTION, 0 if is_command else None)
 
 
 class Service:

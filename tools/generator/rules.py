@@ -7,9 +7,13 @@ from model import BYTES, ENUM, MESSAGE, STRING
 PACKAGE = "carillon.v1"
 NONE, UNKNOWN = 0xFFFF, 0xFFFE
 PRESENT, NUMBER, TEXT, ENUMERATION, NESTED = range(5)
-REPEATED, EXPLICIT, WORDING, OUTPUT_ONLY, MAP, FIRST_RELEASE = 1, 2, 4, 8, 16, 32
+REPEATED, EXPLICIT, WORDING, OUTPUT_ONLY, MAP = 1, 2, 4, 8, 16
 # An update's mask holds a bit for each field of its resource.
 MAX_MASKED = 128
+
+
+def since_of(field):
+    return NONE if field.since is None else field.since
 
 
 class Rules:
@@ -33,7 +37,7 @@ class Rules:
         return self.places.get(name, 0)
 
     def newest(self, message):
-        """Returns the highest `since` in the message. A field without one is never supported."""
+        """Returns the highest `since` in the message, or NONE if a field is never stored."""
         newest, seen, left = 0, set(), [message.full_name]
         while left:
             name = left.pop()
@@ -41,7 +45,7 @@ class Rules:
                 continue
             seen.add(name)
             for field in self.by_name[name].fields:
-                newest = max(newest, NONE if field.is_wording else field.since or NONE)
+                newest = max(newest, NONE if field.is_wording else since_of(field))
                 left.append(field.type_name)
         return newest
 
@@ -59,11 +63,10 @@ class Rules:
             | EXPLICIT * (field.oneof is not None)
             | WORDING * field.is_wording
             | OUTPUT_ONLY * field.is_output_only
-            | FIRST_RELEASE * field.is_in_first_release
             | MAP * (field.type_name in self.map_entries)
         )
         oneof = 0 if field.oneof is None else field.oneof + 1
-        return f"{{{field.since or NONE}, {place}, {kind}, {flags}, {oneof}, {field.until or 0}}}"
+        return f"{{{since_of(field)}, {place}, {kind}, {flags}, {oneof}, {field.until or 0}}}"
 
     def mask(self, message):
         """Returns the field numbers of an update request's mask and of its resource."""
@@ -107,8 +110,7 @@ class Rules:
             assert min(known) == 0 and max(known) < 256, enum.full_name
             enums.append(f"{{{len(values)}, {max(known) + 1}}}, /* {enum.full_name} */")
             for number in range(max(known) + 1):
-                # Zero means "unspecified" and is always supported.
-                since = enum.since.get(number, NONE) if number else 0
+                since = enum.since.get(number, NONE)
                 values.append(f"{since if number in known else UNKNOWN},")
                 value_names.append(f'"{known[number]}",' if number in known else "NULL,")
         assert len(fields) < NONE and len(values) < NONE
@@ -123,4 +125,4 @@ class Rules:
             ("char *const carillon_field_replacements", field_notes + [f"[{len(fields)}] = NULL,"]),
         ):
             lines += ["", f"const {declaration}[] = {{"] + [f"  {row}" for row in rows] + ["};"]
-        return {"Sources/0-System/CMessages/generated/rules.c": "\n".join(lines + [""])}
+        return {"Sources/0-System/CWireMessages/generated/rules.c": "\n".join(lines + [""])}

@@ -1,4 +1,4 @@
-"""Generates Sources/1-Values/Messages/Generated: a value type for each message, with its codec and JSON."""
+"""Generates Sources/1-Values/Messages/Generated: a value type for each message, with its codec."""
 
 import names
 from carriers import is_carried
@@ -205,7 +205,7 @@ class Generator:
             for nested in message.everything():
                 if not nested.is_map_entry:
                     lines += [""] + self.codec(nested)
-        imports = ["internal import CMessages", "internal import CProtobufC", "public import Units"]
+        imports = ["internal import CWireMessages", "internal import CProtobufC", "public import Units"]
         return HEAD.format(f"proto/{file.name}") + "\n".join(imports + [""] + lines) + "\n"
 
     def message(self, message, name):
@@ -329,8 +329,7 @@ class Generator:
             "",
         ]
         lines += indented(self.decoder(message, struct)) + [""]
-        lines += indented(self.encoder(message, struct)) + [""]
-        lines += indented(self.json(message))
+        lines += indented(self.encoder(message, struct))
         return lines + ["}"]
 
     def decoder(self, message, struct):
@@ -537,53 +536,6 @@ class Generator:
         else:
             lines += [f"  unsafe {member} = Writing.numbers({label})"]
         return lines + ["}"]
-
-    # JSON.
-
-    def json(self, message):
-        lines = []
-        groups, done = self.oneof_groups(message), set()
-        content_type = (
-            "contentType" if any(f.name == "content_type" for f in message.fields) else None
-        )
-        for field in message.fields:
-            label = names.property_name(field.name)
-            key = f'"{field.json_name}"'
-            if field.oneof in groups:
-                if field.oneof in done:
-                    continue
-                done.add(field.oneof)
-                lines += [f"switch {names.property_name(message.oneofs[field.oneof])} {{"]
-                for other in groups[field.oneof]:
-                    lines += [
-                        f"case .{names.property_name(other.name)}(let value):",
-                        f'  writer.present("{other.json_name}", value)',
-                    ]
-                lines += ["case nil: break", "}"]
-            elif field.oneof is not None:
-                lines += [f"if let {label} {{ writer.present({key}, {label}) }}"]
-            elif field.is_sealed:
-                continue
-            elif field.is_json:
-                kind = "resultContentType" if field.name == "result" and any(
-                    f.name == "result_content_type" for f in message.fields) else content_type  # fmt: skip
-                fits = field.name in ("payload", "result") and kind
-                lines += [
-                    f"writer.field({key}, json: {label}, contentType: {kind if fits else chr(34) * 2})"
-                ]
-            elif self.is_known(field) and self.element(field) == "[String]":
-                lines += [f"writer.field({key}, mask: {label})"]
-            elif self.is_map(field):
-                lines += [f"writer.field({key}, labels: {label})"]
-            else:
-                lines += [f"writer.field({key}, {label})"]
-        return [
-            "public func write(to writer: inout JSONWriter) {",
-            "  writer.beginObject()",
-            *indented(lines),
-            "  writer.endObject()",
-            "}",
-        ]
 
     def registry(self):
         every = sorted(

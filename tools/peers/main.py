@@ -57,7 +57,6 @@ def measure(work: Work, system: str, options: argparse.Namespace) -> tuple[float
     ) as cluster:
         addresses = cluster.endpoints
         if nodes:
-            cluster.machine_version = 10  # `--bin` may name release 0.4.0.
             cluster.start()
         elif system == "dramatiq":
             addresses = start_redis(cluster, options.port + 10)

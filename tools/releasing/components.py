@@ -44,7 +44,7 @@ EMBEDDED = {
 }
 # The C targets that contain only their package's own code.
 OWN_C_TARGETS = r"\w+Shims|CNIO(Darwin|FreeBSD|Linux|OpenBSD|Posix|WASI|Windows)|CAsyncHTTPClient|CSystem|_CWASI"
-# Sources/0-System/CMessages has the definitions of Duration, Timestamp and others.
+# Sources/0-System/CWireMessages has the definitions of Duration, Timestamp and others.
 PROTOBUF = Component("Protocol Buffers well-known types", expression="BSD-3-Clause")
 # The icon sets of the manual's theme, each with a pattern that finds its icons in a style sheet.
 ICONS = {

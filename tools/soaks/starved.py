@@ -18,15 +18,12 @@ OPTIONS = {
     "threads": (24, "the number of busy threads"),
     "seconds": (300, "the time limit of the import"),
 }
-# The lowest machine version that can import crontabs.
-MACHINE_VERSION = 9
 
 
 def run(nodes: Nodes, report: Report, options: Namespace) -> None:
     nodes.require()
     os.sched_setaffinity(0, sorted(os.sched_getaffinity(0))[:2])
     cluster = nodes.cluster
-    cluster.machine_version = MACHINE_VERSION
     nodes.start()
     crontab = nodes.folder / "crontab"
     # The jobs stay paused, so their commands never run.

@@ -8,12 +8,13 @@ count() { echo "$1 $2" >>"${counts:?}"; }
 skip() { echo "tools/test: skipped: $1"; }
 
 # skipped_in LOG: prints a line for each test that could not run, according to a script in tools/ or to unittest.
-# Tests that were not requested do not count: the package tests that need --all, and the upgrade tests if the
-# previous release was not named.
+# Tests that were not requested do not count: the package tests that need --all, and the tests with earlier
+# releases if their programs were not named.
 skipped_in() {
   awk '
     /^(test|setUp)[A-Za-z0-9_]* \(/ { name = $2; gsub(/[()]/, "", name) }
     /CARILLON_PREVIOUS_RELEASE/ && ENVIRON["CARILLON_PREVIOUS_RELEASE"] == "" { next }
+    /CARILLON_OLD_RELEASES/ && ENVIRON["CARILLON_OLD_RELEASES"] == "" { next }
     sub(/^tools\/[a-z-]+: skipped: /, "") { print; next }
     sub(/^(.* \.\.\. )?skipped ["\047]/, "") && sub(/.$/, "") && !/--all$/ { print name ": " $0 }
   ' "$1"

@@ -49,6 +49,8 @@ step package       ci  test_contents test_service.OneMachine
 step hosts         ci  test_groups.InTheRootGroup test_groups.AloneInItsGroup.test_a_plain_user_in_a_delegated_group
 step kits          ci
 step upgrade       ci
+step conversion    ci  test_workloads test_crashes.Crashes.test_the_converting_node_is_killed_at_a_failpoint \
+  test_previous.Previous.test_nodes_that_were_killed_before_their_first_flush_open test_clean_stop
 
 step languages     full
 step swift-library full

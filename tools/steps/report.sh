@@ -52,6 +52,8 @@ finish() {
     cat "$work/skipped"
     echo
     [ ! -e "$work/no-upgrade" ] || echo "The upgrade tests were left out, because CARILLON_PREVIOUS_RELEASE is not set."
+    ! is_selected conversion || [ -n "${CARILLON_OLD_RELEASES:-}" ] ||
+      echo "The conversion tests were left out, because CARILLON_OLD_RELEASES is not set."
     print_sample
     printf 'the run took %d s\n%d passed, %d failed%s\n' $((EPOCHSECONDS - started)) "$passed" "$failed" "$skipped"
   } | tee "$logs/summary.txt"

@@ -19,7 +19,7 @@ run_schedule() {
     'handlers python launchers notices django bucket'
   # Each of these lanes needs a whole CPU, and the package's test limits the time until a first job runs.
   side_by_side package hosts
-  side_by_side 'kits upgrade' 'conformance py-library node'
+  side_by_side 'kits upgrade conversion' 'conformance py-library node'
 
   # These steps need an idle machine: they check latencies, count client errors, or expect that no alarm fires.
   alone load failover alarms languages story engines

@@ -260,6 +260,14 @@ step_upgrade() {
   tests Tests/ReleaseTests/upgrade --bin $bin "${flags[@]}" "${cases[@]}"
 }
 
+step_conversion() {
+  local flags=(--seed "${CARILLON_SAMPLE:-1}")
+  [ -n "${CARILLON_OLD_RELEASES:-}" ] || { skip "CARILLON_OLD_RELEASES is not set"; return; }
+  ! is_full || flags+=(--full)
+  choose_modules Tests/ReleaseTests/conversions
+  tests Tests/ReleaseTests/conversion --bin $bin "${flags[@]}" "${cases[@]}"
+}
+
 # Performance, on a release build
 
 step_cost() { tests tools/cost --check; }

@@ -1,5 +1,5 @@
-internal import CMessages
 internal import CProtobufC
+internal import CWireMessages
 public import Units
 
 /// A message that protobuf-c encodes and decodes. Its code is generated, and only the codec uses
@@ -48,8 +48,8 @@ struct MessageError: Error {
 /// Converts between bytes and values, using protobuf-c's structs in the current thread's arena.
 ///
 /// Code that does not depend on the message type is neither generic nor inlined, here and in
-/// `Reading`, `Writing` and `JSONWriter`. Otherwise the compiler would optimize a separate copy for
-/// each of 400 types.
+/// `Reading` and `Writing`. Otherwise the compiler would optimize a separate copy for each of 400
+/// types.
 public enum Codec {
   /// The maximum nesting depth of messages, including the outermost one.
   public static let depthLimit = 100

@@ -1,7 +1,7 @@
 import Units
 
 /// The outputs that a shell command visibly writes, and the variables that it cannot do without. A script
-/// that the command starts may use others. Apply relies on these results from machine version 12 on.
+/// that the command starts may use others. Apply relies on these results, so they must not change.
 public struct CommandNames: Hashable, Sendable {
   /// The names in statements such as `echo "tag=$1" >> "$CARILLON_OUTPUT"`.
   public private(set) var written: Set<String> = []

@@ -147,8 +147,8 @@ public struct Failure: Error, Hashable, Sendable {
     self.hint = hint
   }
 
-  /// Returns the failure for a request with one invalid field. Machine versions 1 and 2 store its
-  /// message, so the form `FIELD: description` must not change.
+  /// Returns the failure for a request with one invalid field. Its message has the form
+  /// `FIELD: description`.
   public static func field(
     _ field: String, _ reason: Reason, _ description: String
   ) -> Failure {
@@ -157,15 +157,13 @@ public struct Failure: Error, Hashable, Sendable {
       violations: [FieldViolation(field: field, description: description)])
   }
 
-  /// For `filterSyntax`: the position of the mistake in the filter, in Unicode scalars from 1. Releases
-  /// before 0.4.0 do not send it.
+  /// For `filterSyntax`: the position of the mistake in the filter, in Unicode scalars from 1.
   public var filterPosition: Int? {
     let value = metadata.first { $0.key == "character" }.flatMap { UInt16($0.value) }
     return value.flatMap { $0 > 0 ? Int($0) : nil }
   }
 
-  /// Returns the failure for a record that does not exist. Machine versions 1 and 2 store its message,
-  /// so the wording must not change.
+  /// Returns the failure for a record that does not exist.
   public static func notFound(_ kind: String, _ name: String) -> Failure {
     Failure(
       .notFound, .notFound, "there is no \(kind) '\(name)'",

@@ -1,9 +1,8 @@
-internal import CMessages
 internal import CProtobufC
+internal import CWireMessages
 internal import Units
 
 /// Checks how deeply a message nests before it is unpacked, and finds the error if unpacking failed.
-/// Machine versions 1 and 2 store these errors, so their wording and byte positions must not change.
 enum MessageScanner {
   static func check(
     _ bytes: UnsafeBufferPointer<UInt8>, _ descriptor: UnsafePointer<ProtobufCMessageDescriptor>

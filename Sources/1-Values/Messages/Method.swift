@@ -12,8 +12,8 @@ public struct Method: Hashable, Sendable {
   public let response: String
   /// The routes from `google.api.http`, main route first.
   public let routes: [HTTPRoute]
-  /// For a method that changes state, the first machine version that serves it. Nil if the method
-  /// only reads, or if no version serves it yet.
+  /// The first machine version that has the method's command, or 0 if every version has it. Nil if
+  /// the request does not become a command in the log.
   public let since: UInt32?
   public let requestRules: MessageRules
   public let responseRules: MessageRules

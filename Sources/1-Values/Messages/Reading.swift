@@ -1,5 +1,5 @@
-internal import CMessages
 internal import CProtobufC
+internal import CWireMessages
 internal import Units
 
 /// Converts protobuf-c's members to Swift values. The pointers lead into a struct in the arena and

@@ -1,3 +1,4 @@
+import MessageSchema
 public import Units
 
 /// A message of `proto/` as a Swift value. `init(decoding:)` guarantees that its size is limited,
@@ -20,21 +21,21 @@ public protocol WireMessage: Hashable, Sendable {
 
   /// Returns the canonical encoding, which orders the fields by number and omits default values.
   func encoded() -> Bytes
-
-  /// Writes canonical proto3 JSON. Fields marked `json` are written as JSON, and fields marked
-  /// `sealed` are omitted.
-  func write(to writer: inout JSONWriter)
 }
 
 extension WireMessage {
   /// The rules for a package without machine versions.
   public static var rules: MessageRules { MessageRules(0) }
 
-  /// The message as canonical proto3 JSON, on one line.
+  /// The message as canonical proto3 JSON. Fields marked `json` are written as JSON, and fields marked
+  /// `sealed` are omitted.
   public var json: String {
-    var writer = JSONWriter()
-    write(to: &writer)
-    return writer.text
+    let schema: Schema = Self.typeName.hasPrefix("carillon.v1.") ? .api : .all
+    guard let type = schema[Self.typeName] else {
+      preconditionFailure("proto/ does not declare the message \(Self.typeName)")
+    }
+    let text = MessageWriter.json(encoded(), as: type, in: schema, style: .canonical)
+    return String(decoding: text, as: UTF8.self)
   }
 }
 

@@ -1,5 +1,5 @@
-internal import CMessages
 internal import CProtobufC
+internal import CWireMessages
 internal import Units
 
 /// Converts Swift values to protobuf-c's members in the arena. They are valid until the codec's

@@ -1,4 +1,4 @@
-import CChecksums
+import CUnits
 
 /// CRC32C (Castagnoli; RFC 3720, appendix B.4), the checksum of every durable record.
 public struct CRC32C: Hashable, Sendable {

@@ -1,4 +1,4 @@
-internal import CChecksums
+internal import CUnits
 
 /// A SHA-256 digest (FIPS 180-4). A bundle is identified by the digest of its bytes.
 public struct ContentHash: Hashable, Comparable, Sendable, CustomStringConvertible {

@@ -35,13 +35,12 @@ public struct CronExpression: Hashable, Sendable, CustomStringConvertible {
   ///
   /// `spread` determines the value of `H`. It is a hash of the schedule's owner, so a thousand
   /// schedules with `H * * * *` are spread over the hour, while each one always fires in the same
-  /// minute. `allowsWraparound` controls whether ranges such as `FRI-MON` are accepted, which
-  /// release 0.1.0 cannot parse.
+  /// minute.
   public init(
-    parsing text: String, spread: UInt64 = 0, allowsWraparound: Bool = true
+    parsing text: String, spread: UInt64 = 0
   ) throws(CronError) {
     let parser = CronParser(
-      text: text, spread: spread, suggests: true, allowsWraparound: allowsWraparound)
+      text: text, spread: spread, suggests: true)
     self = try parser.expression()
   }
 

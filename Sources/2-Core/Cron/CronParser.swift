@@ -9,10 +9,8 @@ struct CronParser {
   /// parsed.
   let suggests: Bool
   /// Whether a range of weekdays or months may wrap around the end of the week or year.
-  let allowsWraparound: Bool
 
-  init(text: String, spread: UInt64, suggests: Bool, allowsWraparound: Bool = true) {
-    self.allowsWraparound = allowsWraparound
+  init(text: String, spread: UInt64, suggests: Bool) {
     self.characters = Array(text.prefix(CronExpression.maxText + 1))
     self.spread = spread
     self.suggests = suggests
@@ -193,7 +191,7 @@ struct CronParser {
   /// year. These have an obvious meaning, whereas a backward range of clock times could be a
   /// mistake and is rejected.
   private func wrapRange(_ item: Range<Int>, _ field: CronField) throws(CronError) -> [CronTerm]? {
-    guard allowsWraparound, field == .weekday || field == .month else { return nil }
+    guard field == .weekday || field == .month else { return nil }
     let parts = split(item, "/")
     let ends = split(parts[0], "-")
     guard parts.count <= 2, ends.count == 2, !ends[0].isEmpty, !ends[1].isEmpty,

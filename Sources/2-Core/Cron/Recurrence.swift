@@ -18,13 +18,11 @@ public enum Recurrence: Hashable, Sendable {
 
   /// Parses the expression of a new or changed schedule. Rejects ambiguous text, which
   /// `init(parsing:)` must still accept because stored schedules may contain it.
-  ///
-  /// - Parameter allowsWraparound: Whether every node can parse ranges such as `FRI-MON`.
-  public init(checking text: String, anchor: Instant, allowsWraparound: Bool) throws(CronError) {
+  public init(checking text: String, anchor: Instant) throws(CronError) {
     if text.hasPrefix("@every") {
       self = .interval(try Interval(checking: text), anchor: anchor)
     } else {
-      let expression = try CronExpression(parsing: text, allowsWraparound: allowsWraparound)
+      let expression = try CronExpression(parsing: text)
       if let error = expression.ambiguousDays { throw error }
       self = .cron(expression)
     }

@@ -37,6 +37,8 @@ public struct Raft: Sendable {
   var installing: SnapshotMeta?
   /// Whether the snapshot only replaces damaged entries, so that the log after it is kept.
   var installingKeepsLog = false
+  /// Whether the state cannot apply the log, so that a snapshot is of use even if the log has its entry.
+  package var needsState = false
   /// Whether `Effect.installSnapshot` has been emitted for `installing`.
   var isInstallEmitted = false
   /// Entries whose bodies the disk has lost.

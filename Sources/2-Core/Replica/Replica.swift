@@ -105,6 +105,7 @@ public struct Replica: Sendable {
     pacing = Pacing(limits.pacing)
     repair = Repair(checksums: Dictionary(uniqueKeysWithValues: zip(restored.damaged, damaged)))
     reportedMembers = machine.allMembers
+    isStalled = machine.needsConversion
   }
 
   /// Handles `input` and appends the resulting operations to `effects`.
@@ -178,6 +179,9 @@ public struct Replica: Sendable {
     case .snapshotReceived(let id, let meta, let from, let term):
       snapshotReceived(id, meta, from: from, term: term)
     case .snapshotInstalled(let position, let machine): snapshotInstalled(position, machine)
+    case .conversionTried(let term, let time): conversionTried(in: term, time)
+    case .converted(let machine): converted(machine)
+    case .stop: store.isClosing = true
     }
   }
 
@@ -194,8 +198,10 @@ public struct Replica: Sendable {
       guard !hasUnknownEntry else { return }
       if now >= progress.nextSampleAt { sampleProgress() }
       if isLeader { handOverIfSlow() }
-      if isLeader { lead() }
-      propose()
+      if !store.isClosing {
+        if isLeader { lead() }
+        propose()
+      }
       startReads()
       runReads()
       freezeForCheck()
@@ -243,8 +249,9 @@ extension Replica {
     // nothing handles would fire again immediately and starve the event loop.
     if !snapshots.isInstalling { next = min(next, min(storeDeadline, reads.deadline)) }
     if !snapshots.wanted.isEmpty { next = min(next, snapshotDeadline) }
-    if isLeader, mayProposeOwnWork { next = min(next, leadership.deadline) }
-    if isLeader {
+    if isLeader, isStalled { next = min(next, now + .milliseconds(20)) }
+    if isLeader, mayProposeOwnWork, !store.isClosing { next = min(next, leadership.deadline) }
+    if isLeader, !store.isClosing {
       if pacing.holdsDefinitions(at: now) { next = min(next, pacing.nextDefinitionsAt) }
       if leadership.nextEntryAt > now { next = min(next, leadership.nextEntryAt) }
       if leadership.nextGrantsAt > now { next = min(next, leadership.nextGrantsAt) }

@@ -44,6 +44,8 @@ package struct ReplicaMutations: OptionSet, Sendable {
   package static let ignoresSlowStore = ReplicaMutations(rawValue: 1 << 16)
   /// The leader takes the median of the clocks that it has heard so far, instead of all voters'.
   package static let ignoresMissingClocks = ReplicaMutations(rawValue: 1 << 20)
+  /// A node with a converted state continues past the barrier of a later conversion.
+  package static let passesBarriers = ReplicaMutations(rawValue: 1 << 21)
 }
 
 extension Replica {

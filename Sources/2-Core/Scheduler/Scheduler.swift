@@ -148,8 +148,7 @@ public struct Scheduler: Sendable {
       lateCount += 1
       left -= 1
     }
-    guard lateCount > 1, schedule.overlap == .skip, machine.version.follows(.newestLateRun)
-    else { return }
+    guard lateCount > 1, schedule.overlap == .skip else { return }
     // A run yields only to a newer one that no exclusion, skip request or freeze keeps from starting.
     let asked = calendar.requestedSkips(of: schedule, in: (schedule.next ?? now)...now)
     let runs = fires.indices.suffix(lateCount).filter {

@@ -21,15 +21,8 @@ public struct StateMachine: Sendable {
   public internal(set) var digest = Hash128.zero
 
   /// The machine version currently in effect.
-  public internal(set) var version = StateMachine.firstVersion {
-    didSet {
-      jobs.countsByVersion = version <= Version2.last
-      jobs.followsLibraries = version.follows(.libraryDeploys)
-      if version.follows(.keyFingerprints) { idempotency.dropExactKeys() }
-    }
-  }
-  /// The release of the leader that raised the machine version to its current value. Empty up to
-  /// version 2.
+  public internal(set) var version = StateMachine.firstVersion
+  /// The release of the leader that raised the machine version to its current value.
   public internal(set) var versionSource = ""
   /// The newest machine version that this build supports. Only tests change it.
   package var knownVersion = StateMachine.newestVersion
@@ -93,7 +86,7 @@ public struct StateMachine: Sendable {
   /// The timestamp of the backup, from a restore until an operator releases the cluster. While it
   /// is set, no schedule fires and no lease is granted, but requests are answered as usual.
   public internal(set) var heldSince: Instant?
-  /// When a node last reported that it had sent a complete backup. Set from machine version 10 on.
+  /// When a node last reported that it had sent a complete backup.
   public internal(set) var lastBackup: Instant?
   /// Timers for delayed executions that reach their `notBefore` time.
   var delays = TimerHeap()
@@ -132,14 +125,27 @@ public struct StateMachine: Sendable {
   public mutating func apply(
     index: LogIndex, term: Term, batch: Bytes, into output: inout ApplyOutput
   ) {
+    precondition(!needsConversion(toApply: batch), "log entry \(index) needs a conversion")
+    apply(index: index, term: term, batch: batch, into: &output) { machine, item, output in
+      machine.run(item, &output)
+    }
+  }
+
+  /// - Parameter run: applies one command. Only `Converter` does more than call `run(_:_:)`.
+  @inline(__always)
+  package mutating func apply(
+    index: LogIndex, term: Term, batch: Bytes, into output: inout ApplyOutput,
+    run: (inout StateMachine, CommandBatchReader.Item, inout ApplyOutput) -> CommandOutcome
+  ) {
     begin(index, term)
     let firstChange = output.changes.count
     let before = digestVersion
     guard var reader = CommandBatchReader(batch) else {
       preconditionFailure("log entry \(index) is not a command batch that this build can decode")
     }
+    // The founding entry has no timestamp, because it does not wait for the members' clocks.
     precondition(
-      reader.time > time,
+      reader.time > time || !isFounded,
       """
       log entry \(index) has timestamp \(reader.time), which is not after the previous \
       timestamp \(time)
@@ -148,25 +154,21 @@ public struct StateMachine: Sendable {
     entry = EntryContext(index: index, seed: reader.seed, firstEvent: events.next)
     entry.takesSmallStep = reader.takesSmallStep
     prefixes.invalidate()
-    if version <= Version2.last {
-      applyReleased(&reader, &output)
-      output.mayHaveFired = true
-    } else {
-      if reader.endsOutage { postponeDeliveries(&output) }
-      advanceTime(&output)
-      output.recordSize(of: .tick, since: firstChange)
-    }
+    if reader.endsOutage { postponeDeliveries(&output) }
+    advanceTime(&output)
+    output.recordSize(of: .tick, since: firstChange)
     // If a command raises the version, the new version applies the rest of the entry.
     while output.unknown == nil, let item = reader.next() {
       let before = output.changes.count
       if item.kind == CommandKind.fire.rawValue { output.mayHaveFired = true }
-      output.outcomes.append(run(item, &output))
+      let outcome = run(&self, item, &output)
+      output.outcomes.append(outcome)
       output.recordSize(of: CommandKind(rawValue: item.kind), since: before, bytes: item.bodySize)
       if output.outcomes.count % ApplyOutput.commandInterval == 0 { output.onProgress?() }
     }
     guard output.unknown == nil else { return }
     precondition(!reader.isDamaged, "log entry \(index) ends in the middle of a command")
-    if version > Version2.last { finishEntry(&output) }
+    finishEntry(&output)
     updateDigest(batch, output.changes, from: firstChange, before)
   }
 
@@ -217,18 +219,8 @@ public struct StateMachine: Sendable {
     if mutations.contains(.dependsOnLifetime), age % 64 == 0 { digest.low &+= 1 }
   }
 
-  /// Applies the batch with the frozen code for machine versions 1 and 2.
-  private mutating func applyReleased(
-    _ reader: inout CommandBatchReader, _ output: inout ApplyOutput
-  ) {
-    var released = Version2(machine: StateMachine())
-    swap(&self, &released.machine)
-    released.apply(&reader, &output)
-    swap(&self, &released.machine)
-  }
-
   /// Runs one command: checks its kind and its idempotency key, then calls its handler.
-  private mutating func run(
+  package mutating func run(
     _ item: CommandBatchReader.Item, _ output: inout ApplyOutput
   ) -> CommandOutcome {
     guard let kind = CommandKind(rawValue: item.kind) else {

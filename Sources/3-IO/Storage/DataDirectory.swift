@@ -16,6 +16,7 @@ public import Units
 ///     staged/          StagedDirectory: the output of a restore or a recovery
 ///     origin           the source of restored or recovered data, for operators
 ///     before-recovery-N/   the data that a recovery replaced
+///     before-conversion-N/ an earlier release's data (`DataDirectory+Conversion`)
 ///     pki/                 the node's certificate and keys, which outlast the other files
 ///     backups/             the node's daily backups, which do so too
 public struct DataDirectory: ~Copyable {
@@ -197,7 +198,7 @@ public struct DataDirectory: ~Copyable {
     return state + "/" + current
   }
 
-  private func currentNumber() throws(StorageError) -> UInt64 {
+  func currentNumber() throws(StorageError) -> UInt64 {
     let state = path + "/state"
     guard let bytes = try System.contents(state + "/current") else {
       if try System.list(state).contains(where: { $0.hasPrefix("db-") }) {
@@ -270,6 +271,11 @@ public struct DataDirectory: ~Copyable {
     guard System.exists(source + "/" + SnapshotReader.manifestName) else {
       throw StorageError(code: .missing, what: "cannot find the received snapshot", path: source)
     }
+    return try activate(source)
+  }
+
+  /// Makes the closed store in a folder of `snapshots/` the active one, and returns its new path.
+  public func activate(_ source: String) throws(StorageError) -> String {
     let state = path + "/state"
     let number = try currentNumber() + 1
     let target = state + "/db-\(number)"

@@ -57,6 +57,12 @@ public enum Failpoint: String, CaseIterable, Sendable {
   case installRemoved = "install.old.removed"
   /// The new state is active and loaded, but the log has not been reset to it yet.
   case installLoaded = "install.loaded"
+  /// An earlier release's data was copied, but the copy does not have its final name yet.
+  case keptCopied = "kept.copied"
+  /// The steps of a conversion: trial passed, barrier committed, converted state written.
+  case conversionChecked = "conversion.checked"
+  case conversionCommitted = "conversion.committed"
+  case conversionWritten = "conversion.written"
   case identityWritten = "identity.written"
   case identityRenamed = "identity.renamed"
   /// Unreadable data is being set aside, and the log, the state or the snapshots have just been

@@ -124,7 +124,12 @@ public final class StateThreads: Sendable {
         try checksums.complete(manifest, in: directory)
       }
     }
-    runOnWriter(linked) { [store] () throws(StorageError) in
+    link(into: directory, completion: linked)
+  }
+
+  /// Creates a checkpoint in the new directory `directory`, after all earlier writes.
+  public func link(into directory: String, completion: @escaping Completion<Void>) {
+    runOnWriter(completion) { [store] () throws(StorageError) in
       try System.makeDirectories(System.parent(directory))
       try System.removeDirectory(directory)
       try store.store.checkpoint(into: directory)

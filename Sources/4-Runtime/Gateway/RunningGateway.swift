@@ -1,9 +1,8 @@
-import APISchema
 import Certificates
 public import GRPC
 import Glibc
-import HummingbirdCore
 public import Logging
+import MessageSchema
 import NIOCore
 import NIOPosix
 public import Units
@@ -15,8 +14,7 @@ public final class RunningGateway: Sendable {
   private let group: MultiThreadedEventLoopGroup
   private let upstream: Upstream
   private let connections: Connections
-  private let server: HummingbirdCore.Server<Connections>
-  private let running: Task<Void, Never>
+  private let server: HTTPServer<Connections>
 
   /// The gateway's connections to its node.
   private struct Upstream {
@@ -93,22 +91,10 @@ public final class RunningGateway: Sendable {
         newWork: NewWorkGate(options)),
       pages: pages)
     let connections = Connections(responder, options, on: loop)
-    var quiet = logger
-    quiet.logLevel = .error
-    let port = loop.makePromise(of: Int.self)
-    let server = HummingbirdCore.Server(
-      childChannelSetup: connections,
-      configuration: ServerConfiguration(
-        address: .hostname(options.listen.host, port: options.listen.port), backlog: 1_024,
-        availableConnectionsDelegate: .maximum(
-          options.limits.connections + Connections.spare, logger: quiet)),
-      onServerRunning: { port.succeed($0.localAddress?.port ?? options.listen.port) },
-      eventLoopGroup: group, logger: quiet)
-    running = Task {
-      do { try await server.run() } catch { port.fail(error) }
-    }
     do {
-      address = Address(host: options.listen.host, port: try await port.futureResult.get())
+      server = try await HTTPServer(
+        connections, host: options.listen.host, port: options.listen.port,
+        maxConnections: options.limits.connections + Connections.spare, on: loop, logger: logger)
     } catch {
       await upstream.close()
       throw error
@@ -116,7 +102,7 @@ public final class RunningGateway: Sendable {
     self.group = group
     self.upstream = upstream
     self.connections = connections
-    self.server = server
+    address = Address(host: options.listen.host, port: server.port)
   }
 
   /// Stops listening, ends all streams so that their clients reconnect to another node, and waits
@@ -130,8 +116,7 @@ public final class RunningGateway: Sendable {
       try await Task.sleep(for: .milliseconds(200))
       connections.closeAll()
     }
-    try? await server.shutdownGracefully()
-    await running.value
+    await server.stop()
     deadline.cancel()
     _ = await deadline.result
     await upstream.close()

@@ -128,7 +128,7 @@ public struct BackupRestore: Sendable {
       wanted: index)
     let hadOwnCA = !machine.access.nodeKeys.isEmpty
     try continuation.write(
-      machine, store,
+      StoreReplay(machine, cluster: report.cluster), store,
       RecoveryRecord(
         cause: .restore, from: report.cluster, last: manifest.position, done: clock, note: note,
         member: member, holds: holds), log: staged.logDirectory, logSize)

@@ -137,13 +137,15 @@ extension Continuation {
   /// Completes the staged state and creates the log that continues from it. The log's base is the
   /// state's new position, its first entry records the recovery, and this node is the only member.
   func write(
-    _ machine: consuming StateMachine, _ store: borrowing StateStore, _ record: RecoveryRecord,
+    _ replay: consuming StoreReplay, _ store: borrowing StateStore, _ record: RecoveryRecord,
     log directory: String, _ size: LogSize
   ) throws(RecoveryFailure) {
     let member = Member(id: node, incarnation: incarnation, address: record.member.address)
     let configuration = PlacedConfiguration(
       index: index, configuration: Configuration(voters: [member]))
-    machine.continueLog(at: index, term)
+    let position = LogPosition(term: term, index: index)
+    try replay.continueLog(at: position, store)
+    let machine = replay.machine
     let command = RecoverCommand(
       record.cause, from: record.from, index: record.last.index, term: record.last.term,
       member: MemberRecord(node: node, name: record.member.name, address: record.member.address),
@@ -158,7 +160,6 @@ extension Continuation {
     changes.put(
       StoredConfigurations.key, StoredConfigurations([configuration]).encoded(upTo: index))
     changes.put(Keys.meta, machine.metaRecord())
-    let position = LogPosition(term: term, index: index)
     let entry = JournalEntry(
       term: term, index: index.next(), kind: EntryKind.command.rawValue, payload: batch.bytes)
     try onDisk { () throws(StorageError) in

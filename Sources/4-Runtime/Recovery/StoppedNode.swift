@@ -350,10 +350,12 @@ extension StoppedNode {
     let copy = try onDisk { () throws(StorageError) in
       try StateStore(directory: staged.stateDirectory)
     }
-    var machine = machine
-    try StoredState.replay(
-      log, through: last.index, into: &machine, copy, progress: progress)
-    try continuation.write(machine, copy, record, log: staged.logDirectory, size)
+    var replay = StoreReplay(machine, cluster: identity.cluster)
+    try replay.apply(through: last.index, to: copy, progress: progress) {
+      first throws(StorageError) in
+      try log.read(from: first, through: last.index, maxBytes: 8 << 20)
+    }
+    try continuation.write(replay, copy, record, log: staged.logDirectory, size)
   }
 
   /// Closes the log and the store, but keeps the directory locked.

@@ -52,59 +52,6 @@ enum StoredState {
     return stored
   }
 
-  /// Applies entries up to and including `last` as a running node would, and writes their changes.
-  static func replay(
-    _ log: borrowing RaftLog, through last: LogIndex, into machine: inout StateMachine,
-    _ store: borrowing StateStore, progress: RecoveryProgress
-  ) throws(RecoveryFailure) {
-    let first = machine.index
-    var output = ApplyOutput(wantsAnswers: false)
-    while machine.index < last {
-      let page: [JournalEntry]
-      do throws(StorageError) {
-        page = try log.read(from: machine.index.next(), through: last, maxBytes: 8 << 20)
-      } catch { throw RecoveryFailure(error) }
-      var batch = StateBatch()
-      for entry in page {
-        guard let kind = EntryKind(rawValue: entry.kind) else {
-          throw RecoveryFailure(
-            .data,
-            """
-            log entry \(entry.index) has kind \(entry.kind), which this release does not \
-            support
-            """,
-            advice: "use a newer release")
-        }
-        if kind == .command {
-          machine.apply(
-            index: entry.index, term: entry.term, batch: entry.payload, into: &output)
-          if let unknown = output.unknown {
-            throw RecoveryFailure(
-              .data,
-              """
-              log entry \(entry.index) uses \(unknown), but this program (release \
-              \(Release.version)) only supports machine versions up to \(machine.knownVersion)
-              """,
-              advice: "use \(unknown.remedy); nothing was changed")
-          }
-        } else {
-          machine.advance(index: entry.index, term: entry.term)
-        }
-        for change in output.changes {
-          if let value = change.value {
-            batch.put(change.key, value)
-          } else {
-            batch.delete(change.key)
-          }
-        }
-        output.removeAll()
-      }
-      do throws(StorageError) { try store.write(batch) } catch { throw RecoveryFailure(error) }
-      progress(
-        UInt64(machine.index.distance(from: first)), UInt64(last.distance(from: first)))
-    }
-  }
-
   /// Returns the member records as of the entry `last`. Reads the log's entries without applying
   /// them.
   static func members(

@@ -4,19 +4,9 @@ internal import Units
 
 /// Converts a batch request to the command that the state machine applies.
 enum BatchConversion {
-  static func convert(
-    _ body: Bytes, _ version: UInt32
-  ) throws(Failure) -> ServiceContext.ConvertedRequest {
+  static func convert(_ body: Bytes) throws(Failure) -> ServiceContext.ConvertedRequest {
     var warnings = BatchWarnings()
     var ignored = IgnoredFields.Enqueues()
-    guard version.follows(.longWorkInSteps) else {
-      for (index, request) in try EnqueueBatchRequest(decoding: body).requests.enumerated() {
-        try check(request, index, &ignored)
-        warnings.add(request, at: index)
-      }
-      return ServiceContext.ConvertedRequest(
-        kind: .enqueueBatch, body: body, warnings: warnings.forAnswer, ignoredFields: ignored.check)
-    }
     guard let items = EnqueueBatchRequest.items(in: body[...]) else { throw fault(of: body) }
     var writer = try convertingRefusals { () throws(Refusal) in
       try EnqueueItemsCommand.Writer(requests: items.count, size: body.count)
@@ -27,16 +17,9 @@ enum BatchConversion {
     var jobs: Set<String> = []
     var lastJob = ""
     for (index, bytes) in items.enumerated() {
-      guard var request = try? decoder.decode(bytes) else { throw fault(of: body) }
+      guard let request = try? decoder.decode(bytes) else { throw fault(of: body) }
       try check(request, index, &ignored)
       warnings.add(request, at: index)
-      // Earlier machine versions ignore these fields, and their builds cannot read a command that
-      // has them.
-      if !version.follows(.batchOptions) {
-        (request.target, request.childPolicy) = (nil, .unspecified)
-        let refuses = request.deduplication?.conflict == .refuse && !request.dedupKey.isEmpty
-        request.deduplication = refuses ? Deduplication(conflict: .refuse) : nil
-      }
       if !request.children.isEmpty {
         try Checks.children(of: request, at: "requests[\(index)].")
         jobs.formUnion(request.withDescendants.map(\.job))

@@ -12,8 +12,8 @@ struct EventService {
 
   func register(into router: inout Router) {
     typealias Method = Methods.EventService
-    context.registerWrite(&router, Method.publishEvents, .publishEvents) {
-      (body, _: UInt32) throws(Failure) -> ServiceContext.ConvertedRequest? in
+    context.registerConvertedWrite(&router, Method.publishEvents, .publishEvents) {
+      body throws(Failure) -> ServiceContext.ConvertedRequest? in
       let events = try PublishEventsRequest(decoding: body).events
       guard (1...EventService.publishLimit).contains(events.count) else {
         throw Failure.field(

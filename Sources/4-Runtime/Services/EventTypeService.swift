@@ -9,12 +9,10 @@ struct EventTypeService {
 
   func register(into router: inout Router) {
     typealias Method = Methods.EventService
-    define(&router, Method.createEventType, .createEventType) {
-      (body) throws(Failure) in
+    define(&router, Method.createEventType, .createEventType) { body throws(Failure) in
       try EventTypeService.check(CreateEventTypeRequest(decoding: body).eventType)
     }
-    define(&router, Method.updateEventType, .updateEventType) {
-      (body) throws(Failure) in
+    define(&router, Method.updateEventType, .updateEventType) { body throws(Failure) in
       try EventTypeService.check(UpdateEventTypeRequest(decoding: body).eventType)
     }
     context.registerWrite(&router, Method.deleteEventType, .deleteEventType)
@@ -32,7 +30,7 @@ struct EventTypeService {
           call.finish($0.with(warnings(about: $0)))
         }
       }
-      context.handle(call, method, kind, proceed: submit) { (body, _) throws(Failure) in
+      context.handle(call, method, kind, proceed: submit) { body throws(Failure) in
         try check(body)
         return nil
       }

@@ -12,9 +12,9 @@ struct ExecutionService {
   func register(into router: inout Router) {
     typealias Method = Methods.ExecutionService
     enqueue(&router)
-    context.registerWrite(&router, Method.enqueueBatch, .enqueueBatch) {
-      (body, version) throws(Failure) in
-      try BatchConversion.convert(body, version)
+    context.registerConvertedWrite(&router, Method.enqueueBatch, .enqueueBatch) {
+      body throws(Failure) in
+      try BatchConversion.convert(body)
     }
     ExecutionRead(context: context).register(&router, Method.getExecution)
     list(&router, Method.listExecutions)
@@ -24,7 +24,8 @@ struct ExecutionService {
     context.registerRead(&router, Method.listOutcomes, .listOutcomes)
     context.registerRead(&router, Method.getRunPlan, .getRunPlan)
     RunPreview(context: context).register(&router, Method.previewRun)
-    context.registerWrite(&router, Method.runCommand, .runCommand) { (body, _) throws(Failure) in
+    context.registerConvertedWrite(&router, Method.runCommand, .runCommand) {
+      body throws(Failure) in
       let request = try RunCommandRequest(decoding: body)
       try UnusableValues.check(request)
       return ServiceContext.ConvertedRequest(
@@ -93,7 +94,7 @@ struct ExecutionService {
         return context.node.submit(Command(header, body: call.request), answering: call)
       }
       context.handle(call, method, .enqueue, proceed: nil) {
-        (body, _: UInt32) throws(Failure) -> ServiceContext.ConvertedRequest? in
+        body throws(Failure) -> ServiceContext.ConvertedRequest? in
         let request = try EnqueueRequest(decoding: body)
         try Checks.json(request.payload, request.contentType, at: "payload")
         if !request.children.isEmpty { try Checks.children(of: request, at: "") }
@@ -141,7 +142,7 @@ struct ExecutionService {
         let request = try RequeueExecutionsRequest(decoding: call.request)
         try request.checkDoneSteps()
         try IgnoredFields.check(request)
-        if request.selection?.ids.isEmpty != false, node.machineVersion.follows(.operations) {
+        if request.selection?.ids.isEmpty != false {
           let (spec, isDryRun) = try OperationRequests.requeue(request)
           return try OperationStart(.requeue, call, method, context).run(spec, isDryRun: isDryRun)
         }
@@ -167,16 +168,6 @@ struct ExecutionService {
         }
         try Checks.json(request.payload, request.contentType, at: "payload")
         let header = try context.header(.requeue, call, method)
-        let isPlain = !request.validateOnly && !request.keepDefinition && !request.failedOnly
-        guard isPlain || node.machineVersion.follows(.requeueOptions) else {
-          throw Failure(
-            .unimplemented, .unimplemented,
-            """
-            validate_only, keep_definition and failed_only require machine version \
-            \(VersionRule.requeueOptions.since.rawValue), but the cluster is at version \
-            \(node.machineVersion): upgrade all nodes first
-            """)
-        }
         gather(ids[...], [], request, header, call)
       } catch {
         call.fail(error, at: node.appliedPosition)
@@ -224,8 +215,7 @@ struct ExecutionService {
     _ found: [RequeueCandidate], _ filter: RequeueFilter, _ request: RequeueExecutionsRequest,
     _ header: CommandHeader, _ call: NodeCall
   ) {
-    let version = context.node.machineVersion
-    let command = ExecutionService.command(found, filter, request, version: version)
+    let command = ExecutionService.command(found, filter, request)
     // An unedited payload is not validated again, because it was already accepted.
     let jobs = request.payload.isEmpty ? [] : Set(command.sources.map(\.job)).sorted()
     let payload = Payload(bytes: request.payload, contentType: request.contentType)
@@ -244,12 +234,8 @@ struct ExecutionService {
   }
 
   private static func command(
-    _ found: [RequeueCandidate], _ filter: RequeueFilter, _ request: RequeueExecutionsRequest,
-    version: UInt32
+    _ found: [RequeueCandidate], _ filter: RequeueFilter, _ request: RequeueExecutionsRequest
   ) -> RequeueCommand {
-    guard version.follows(.requeueOptions) else {
-      return RequeueCommand(sources: found.map(\.source).filter { filter.keeps($0.execution) })
-    }
     var command = RequeueCommand(sources: [])
     var options = RequeueCommand.Options(
       isDryRun: request.validateOnly, keepsDefinition: request.keepDefinition)

@@ -26,7 +26,7 @@ struct JobWrites {
   ) {
     context.node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
       let checks = Checks(context.node, for: call.request)
-      context.handle(call, method, kind) { (body, _) throws(Failure) in try convert(body, checks) }
+      context.handle(call, method, kind) { body throws(Failure) in try convert(body, checks) }
     }
   }
 

@@ -1,4 +1,5 @@
 internal import GRPC
+import MessageSchema
 internal import Messages
 internal import Node
 

@@ -19,7 +19,7 @@ struct ScheduleService {
     context.registerWrite(&router, Method.pauseSchedule, .pauseSchedule)
     context.registerWrite(&router, Method.resumeSchedule, .resumeSchedule)
     context.registerWrite(&router, Method.triggerSchedule, .triggerSchedule) {
-      (body) throws(Failure) in
+      body throws(Failure) in
       let request = try TriggerScheduleRequest(decoding: body)
       try Checks.json(request.payload, request.contentType, at: "payload")
     }
@@ -62,7 +62,7 @@ struct ScheduleService {
   private func create(_ router: inout Router, _ method: Messages.Method) {
     context.node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
       let checks = Checks(context.node)
-      context.handle(call, method, .createSchedule) { (body, _) throws(Failure) in
+      context.handle(call, method, .createSchedule) { body throws(Failure) in
         let request = try CreateScheduleRequest(decoding: body)
         try checks.schedule(request.schedule, at: "schedule")
         let isDryRun = request.validateOnly
@@ -102,7 +102,7 @@ struct ScheduleService {
   private func update(_ router: inout Router, _ method: Messages.Method) {
     context.node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
       let checks = Checks(context.node, for: call.request)
-      context.handle(call, method, .updateSchedule) { (body, _) throws(Failure) in
+      context.handle(call, method, .updateSchedule) { body throws(Failure) in
         let request = try UpdateScheduleRequest(decoding: body)
         try checks.schedule(request.schedule, at: "schedule")
         let mask = request.updateMask

@@ -37,9 +37,9 @@ struct ServiceContext {
     var ignoredFields: IgnoredFields.Check?
   }
 
-  /// Converts an encoded request to a command for the active machine version. It may run on any
-  /// thread. Returns nil if the request itself is the command's body and has no payloads to check.
-  typealias RequestConverter = @Sendable (Bytes, UInt32) throws(Failure) -> ConvertedRequest?
+  /// Converts an encoded request to a command. It may run on any thread. Returns nil if the request
+  /// itself is the command's body and has no payloads to check.
+  typealias RequestConverter = @Sendable (Bytes) throws(Failure) -> ConvertedRequest?
 
   // MARK: Methods that are one command or one query
 
@@ -48,8 +48,8 @@ struct ServiceContext {
     _ router: inout Router, _ method: Messages.Method, _ kind: CommandKind,
     check: Check? = nil
   ) {
-    guard let check else { return registerWrite(&router, method, kind) { (_, _) in nil } }
-    registerWrite(&router, method, kind) { (body, _) throws(Failure) in
+    guard let check else { return registerConvertedWrite(&router, method, kind) { _ in nil } }
+    registerConvertedWrite(&router, method, kind) { body throws(Failure) in
       try check(body)
       return nil
     }
@@ -57,7 +57,7 @@ struct ServiceContext {
 
   /// Registers a write whose command is built by `convert`. If that returns nil, the body is the
   /// request.
-  func registerWrite(
+  func registerConvertedWrite(
     _ router: inout Router, _ method: Messages.Method, _ kind: CommandKind,
     convert: @escaping RequestConverter
   ) {
@@ -77,7 +77,7 @@ struct ServiceContext {
       return handleLarge(call, method, kind, proceed, convert)
     }
     do throws(Failure) {
-      let converted = try convert(call.request, node.machineVersion)
+      let converted = try convert(call.request)
       let header = try header(converted?.kind ?? kind, call, method)
       let command = Command(header, body: converted?.body ?? call.request)
       if let proceed { proceed(command) } else { submit(command, call, from: converted) }
@@ -156,7 +156,7 @@ struct ServiceContext {
         try method.requestRules.checkFieldCount(request)
       }
       try TextBound.check(request, of: method)
-      let converted = try convert(request, version)
+      let converted = try convert(request)
       return LargeRequestResult(
         converted: converted,
         versionCheck: VersionCheckResult(
@@ -313,7 +313,7 @@ struct ServiceContext {
         if call.isAnswered(earlier) { idempotency = earlier }
       }
       let ttl = try ServiceContext.keyTTL(call.metadata["idempotency-ttl"])
-      if node.machineVersion.follows(.keyLifetimes) { idempotency?.ttl = ttl }
+      idempotency?.ttl = ttl
     }
     let refusal =
       if let versionCheck { versionCheck.refusal } else { refusal(of: call.request, method) }

@@ -13,19 +13,12 @@ struct SettingsService {
     typealias Method = Methods.SettingsService
     context.registerRead(&router, Method.getSettings, .getSettings)
     context.registerRead(&router, Method.listSettingsHistory, .listSettingsHistory)
-    context.registerWrite(&router, Method.updateSettings, .updateSettings) {
-      (body: Bytes, version: UInt32) throws(Failure) -> ServiceContext.ConvertedRequest? in
-      guard let request = try? UpdateSettingsRequest(decoding: body) else { return nil }
-      guard !version.follows(.extendedSettings) else {
-        try request.settings?.logBucket?.check()
-        try request.settings?.backups?.check(at: "settings.backups")
-        try Checks.masking(
-          rules: request.settings?.redactionRules ?? [], at: "settings.redaction_rules")
-        return nil
-      }
-      return ServiceContext.ConvertedRequest(
-        kind: .updateSettings, body: body,
-        warnings: AnswerWarnings(request.warningsDuringUpgrade, in: \Settings.warnings))
+    context.registerWrite(&router, Method.updateSettings, .updateSettings) { body throws(Failure) in
+      guard let request = try? UpdateSettingsRequest(decoding: body) else { return }
+      try request.settings?.logBucket?.check()
+      try request.settings?.backups?.check(at: "settings.backups")
+      try Checks.masking(
+        rules: request.settings?.redactionRules ?? [], at: "settings.redaction_rules")
     }
   }
 }
@@ -56,23 +49,5 @@ extension LogBucket {
     let isPlain = region.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || $0 == "-") }
     guard !isPlain || region.count > 64 else { return }
     throw .field(path, .fieldInvalid, "use a name such as eu-west-1")
-  }
-}
-
-extension UpdateSettingsRequest {
-  /// Warns about fields that release 0.2.0 accepts but does not store.
-  var warningsDuringUpgrade: [String] {
-    let retention = settings?.retention
-    return [("completed", retention?.completed), ("failed", retention?.failed)].compactMap {
-      name, rule in
-      let isRead =
-        updateMask.isEmpty
-        || updateMask.contains { ["retention", "retention.\(name)"].contains($0) }
-      guard isRead, rule?.bytes ?? 0 > 0 else { return nil }
-      return """
-        retention.\(name).bytes has no effect: set it again once all nodes run release 0.3.0 or \
-        later
-        """
-    }
   }
 }

@@ -1,5 +1,5 @@
 // Nearly every command uses `Problem` and the field values of this module.
 @_exported public import JobFiles
 
-/// Hides the type of the same name in `APISchema`.
+/// Hides the type of the same name in `MessageSchema`.
 package typealias MessageType = JobFiles.MessageType

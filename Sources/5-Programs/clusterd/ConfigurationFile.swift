@@ -1,4 +1,3 @@
-import Configuration
 import Files
 import Messages
 import Units
@@ -13,6 +12,7 @@ struct ConfigurationFile {
     var value: JSON
   }
 
+  let path: String
   /// Every key that has a value.
   private(set) var entries: [Entry] = []
 
@@ -20,6 +20,7 @@ struct ConfigurationFile {
 
   /// Reads the file at `path`, and rejects keys that are not in `known`.
   init(path: String, known: [String]) throws(UsageFailure) {
+    self.path = path
     let bytes = try ConfigurationFile.read(path)
     let text: Bytes
     do {
@@ -57,26 +58,16 @@ struct ConfigurationFile {
   /// Returns the line of a key, or nil if the file does not set it.
   func line(of path: String) -> Int? { entries.first { $0.path == path }?.line }
 
-  /// The file's values by key. A null counts as not set.
-  var values: [AbsoluteConfigKey: ConfigValue] {
-    var values: [AbsoluteConfigKey: ConfigValue] = [:]
-    for entry in entries {
-      guard let content = ConfigurationFile.content(entry.value) else { continue }
-      let key = AbsoluteConfigKey(entry.path.split(separator: ".").map(String.init))
-      values[key] = ConfigValue(content, isSecret: false)
-    }
-    return values
-  }
-
-  private static func content(_ value: JSON) -> ConfigContent? {
-    switch value {
-    case .null, .object: return nil
-    case .bool(let flag): return .bool(flag)
-    case .string(let text): return .string(text)
-    case .number(let text):
+  /// Returns the value of a key. A null counts as not set.
+  func value(of path: String) -> SettingReader.Value? {
+    switch entries.first(where: { $0.path == path })?.value {
+    case nil, .null?, .object?: return nil
+    case .bool(let flag)?: return .bool(flag)
+    case .string(let text)?: return .text(text)
+    case .number(let text)?:
       guard let number = Double(text) else { return nil }
-      return (Int(text) ?? Int(exactly: number)).map { .int($0) } ?? .double(number)
-    case .array(let elements): return .stringArray(elements.map { $0.text ?? $0.encoded })
+      return (Int(text) ?? Int(exactly: number)).map { .integer($0) } ?? .decimal(number)
+    case .array(let elements)?: return .list(elements.map { $0.text ?? $0.encoded })
     }
   }
 

@@ -1,4 +1,3 @@
-import Configuration
 import GRPC
 import Gateway
 import Node

@@ -1,5 +1,4 @@
 import ArgumentParser
-import Configuration
 import Logging
 import Telemetry
 
@@ -23,7 +22,7 @@ struct LogFlags: ParsableArguments {
       valueName: "format"))
   var logFormat: String?
 
-  var values: [(AbsoluteConfigKey, String?)] {
+  var values: [(String, String?)] {
     [("log.level", logLevel), ("log.format", logFormat)]
   }
 }

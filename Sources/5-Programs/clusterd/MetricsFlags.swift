@@ -1,5 +1,4 @@
 import ArgumentParser
-import Configuration
 
 struct MetricsFlags: ParsableArguments {
   // The default strategy drops the value of `--metrics=ADDRESS` if another option follows.
@@ -18,7 +17,7 @@ struct MetricsFlags: ParsableArguments {
       valueName: "file"))
   var metricsTokenFile: String?
 
-  var values: [(AbsoluteConfigKey, String?)] {
+  var values: [(String, String?)] {
     [("metrics", metrics), ("metricsTokenFile", metricsTokenFile)]
   }
 }

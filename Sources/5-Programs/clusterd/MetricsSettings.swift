@@ -1,4 +1,3 @@
-import Configuration
 import CoreMetrics
 import GRPC
 import Node

@@ -1,5 +1,4 @@
 import Certificates
-import Configuration
 import GRPC
 import Glibc
 import Node
@@ -73,9 +72,8 @@ extension NodeSettings {
     _ key: String, _ reader: SettingReader
   ) throws(UsageFailure) -> TLSMinimum? {
     // In a file the version may also be written as a number.
-    let number = reader.config.double(forKey: ConfigKey(key)).map { "\($0)" }
-    var text = reader.config.string(forKey: ConfigKey(key)) ?? number
-    if text == nil { text = try reader.string(key) }
+    let text =
+      if case .decimal(let number)? = reader[key] { "\(number)" } else { try reader.string(key) }
     guard let version = text else { return nil }
     guard let minimum = TLSMinimum(rawValue: version) else {
       let known = TLSMinimum.allCases.map(\.rawValue).joined(separator: ", ")

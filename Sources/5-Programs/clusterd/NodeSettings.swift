@@ -1,5 +1,4 @@
 import Certificates
-import Configuration
 import GRPC
 import Node
 import Sealing
@@ -39,20 +38,8 @@ struct NodeSettings {
 
   static func load(_ flags: NodeFlags) async throws -> NodeSettings {
     NodeSettings.unsetEmptyVariables()
-    var file: ConfigurationFile?
-    let given = values(flags)
-    var providers: [any ConfigProvider] = [
-      InMemoryProvider(name: "flags", values: given),
-      EnvironmentVariablesProvider().prefixKeys(with: "carillon"),
-    ]
-    if let path = flags.config {
-      let read = try ConfigurationFile(path: path, known: keys)
-      providers.append(InMemoryProvider(name: path, values: read.values))
-      file = read
-    }
-    let reader = SettingReader(
-      config: ConfigReader(providers: providers), flags: Set(given.keys), path: flags.config,
-      file: file)
+    let file = try flags.config.map { try ConfigurationFile(path: $0, known: keys) }
+    let reader = reader(flags, file)
     var settings = try NodeSettings(reader, founds: flags.found, hasTicket: flags.ticketStdin)
     if settings.options.keyFile == nil, let config = flags.config {
       settings.options.keyFile = KeyFile.path(besideConfiguration: Daemon.absolute(config))
@@ -69,48 +56,22 @@ struct NodeSettings {
     return settings
   }
 
-  private static func values(_ flags: NodeFlags) -> [AbsoluteConfigKey: ConfigValue] {
-    var values: [AbsoluteConfigKey: ConfigValue] = [:]
-    func set(_ key: AbsoluteConfigKey, _ value: String?) {
-      if let value { values[key] = ConfigValue(.string(value), isSecret: false) }
-    }
-    set("name", flags.name)
-    set("listen", flags.listen)
-    set("advertise", flags.advertise)
-    set("data", flags.data)
-    set("keyFile", flags.keyFile)
-    set("electionTimeout", flags.electionTimeout)
-    for (key, value) in flags.worker.values { set(key, value) }
-    set("tls.directory", flags.tlsDirectory)
-    set("tls.certificate", flags.tlsCertificate)
-    set("tls.key", flags.tlsKey)
-    set("tls.authority", flags.tlsAuthority)
-    set("tls.minimum", flags.tlsMinimum)
-    for (key, value) in flags.log.values + flags.metrics.values + flags.traces.values {
-      set(key, value)
-    }
-    set("console", flags.console)
-    set("consoleCertificate", flags.consoleCertificate)
-    set("consoleKey", flags.consoleKey)
-    set("consoleTlsMinimum", flags.consoleTlsMinimum)
-    set("consoleHosts", flags.consoleHosts)
-    set("consolePath", flags.consolePath)
-    if let join = flags.join {
-      let list = join.split(separator: ",").map(String.init)
-      values["join"] = ConfigValue(.stringArray(list), isSecret: false)
-    }
-    if let queues = flags.workerQueues {
-      let list = queues.split(separator: ",").map(String.init)
-      values["worker.queues"] = ConfigValue(.stringArray(list), isSecret: false)
-    }
-    if let workers = flags.workers {
-      values["workers"] = ConfigValue(.int(workers), isSecret: false)
-    }
-    if flags.insecure { values["insecure"] = ConfigValue(.bool(true), isSecret: false) }
-    if flags.allowPlaintext {
-      values["allowPlaintext"] = ConfigValue(.bool(true), isSecret: false)
-    }
-    return values
+  private static func reader(_ flags: NodeFlags, _ file: ConfigurationFile?) -> SettingReader {
+    let texts: [(String, String?)] = [
+      ("name", flags.name), ("listen", flags.listen), ("advertise", flags.advertise),
+      ("data", flags.data), ("join", flags.join), ("keyFile", flags.keyFile),
+      ("electionTimeout", flags.electionTimeout), ("worker.queues", flags.workerQueues),
+      ("workers", flags.workers?.description), ("insecure", flags.insecure ? "true" : nil),
+      ("allowPlaintext", flags.allowPlaintext ? "true" : nil),
+      ("tls.directory", flags.tlsDirectory), ("tls.certificate", flags.tlsCertificate),
+      ("tls.key", flags.tlsKey), ("tls.authority", flags.tlsAuthority),
+      ("tls.minimum", flags.tlsMinimum), ("console", flags.console),
+      ("consoleCertificate", flags.consoleCertificate), ("consoleKey", flags.consoleKey),
+      ("consoleTlsMinimum", flags.consoleTlsMinimum), ("consoleHosts", flags.consoleHosts),
+      ("consolePath", flags.consolePath),
+    ]
+    let groups = [flags.worker.values, flags.log.values, flags.metrics.values, flags.traces.values]
+    return SettingReader(flags: texts + groups.joined(), file: file)
   }
 
   private init(_ reader: SettingReader, founds: Bool, hasTicket: Bool) throws(UsageFailure) {

@@ -1,4 +1,5 @@
 import GRPC
+import Gateway
 import Logging
 import Node
 import Telemetry
@@ -31,7 +32,7 @@ struct RunningMetrics {
   func stop() async { await server.stop() }
 
   private static func listen(
-    at address: Address, _ source: MetricsServer.Source, _ settings: MetricsSettings,
+    at address: Address, _ source: MetricsSource, _ settings: MetricsSettings,
     isInsecure: Bool
   ) async throws(NodeEnd) -> MetricsServer {
     do {

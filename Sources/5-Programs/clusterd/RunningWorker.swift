@@ -92,8 +92,8 @@ final class RunningWorker: Sendable {
   var eventLoop: any EventLoop { worker.eventLoop }
 
   /// A worker has no metrics of its own, because the nodes report them.
-  var probes: MetricsServer.Source {
-    MetricsServer.Source(
+  var probes: MetricsSource {
+    MetricsSource(
       probe: { [worker] answer in worker.eventLoop.execute { answer(worker.value.whyNotReady) } },
       read: { $0 { _ in } })
   }

@@ -1,28 +1,42 @@
-import Configuration
 import GRPC
 import Glibc
 import Units
 
-/// Reads typed settings. Its errors name the invalid setting and where it was set.
+/// Reads typed settings from flags, variables and the file, in that order of precedence. Its errors
+/// name the invalid setting and where it was set.
 struct SettingReader {
-  let config: ConfigReader
-  /// The keys that were given as flags.
-  let flags: Set<AbsoluteConfigKey>
-  let path: String?
-  let file: ConfigurationFile?
+  enum Value {
+    case text(String)
+    case integer(Int)
+    case decimal(Double)
+    case bool(Bool)
+    case list([String])
+  }
+
+  private var flags: [String: String] = [:]
+  private let file: ConfigurationFile?
+
+  /// - Parameter flags: the key of each flag, with its value if the flag was given.
+  init(flags: [(String, String?)], file: ConfigurationFile? = nil) {
+    self.file = file
+    for (key, text) in flags { self.flags[key] = text }
+  }
+
+  /// Returns the value from the source with the highest precedence.
+  subscript(key: String) -> Value? {
+    (flags[key] ?? SettingReader.environment(key)).map { .text($0) } ?? file?.value(of: key)
+  }
 
   func string(_ key: String) throws(UsageFailure) -> String? {
-    if let value = config.string(forKey: ConfigKey(key)) {
-      if value.containsNUL { throw invalid(key, "the value must not contain a NUL character") }
-      return value
-    }
-    if isSet(key) { throw invalid(key, "expected a string") }
-    return nil
+    guard let value = self[key] else { return nil }
+    guard case .text(let text) = value else { throw invalid(key, "expected a string") }
+    if text.containsNUL { throw invalid(key, "the value must not contain a NUL character") }
+    return text
   }
 
   func int(_ key: String, _ range: ClosedRange<Int>) throws(UsageFailure) -> Int? {
     guard let value = number(key) else {
-      if isSet(key) { throw invalid(key, "expected an integer") }
+      if self[key] != nil { throw invalid(key, "expected an integer") }
       return nil
     }
     guard range.contains(value) else {
@@ -39,10 +53,10 @@ struct SettingReader {
     let duration: TimeSpan
     if let count = number(key) {
       duration = unit * Int64(count)
-    } else if let text = config.string(forKey: ConfigKey(key)), let read = TimeSpan(text: text) {
+    } else if let text = text(key), let read = TimeSpan(text: text) {
       duration = read
-    } else if isSet(key) {
-      let value = config.string(forKey: ConfigKey(key)).map { "invalid duration '\($0)': " } ?? ""
+    } else if self[key] != nil {
+      let value = text(key).map { "invalid duration '\($0)': " } ?? ""
       throw invalid(key, value + "expected an integer, or a duration such as 1s")
     } else {
       return nil
@@ -59,13 +73,13 @@ struct SettingReader {
   }
 
   func bool(_ key: String) throws(UsageFailure) -> Bool? {
-    if let value = config.bool(forKey: ConfigKey(key)) { return value }
+    guard let value = self[key] else { return nil }
+    if case .bool(let isOn) = value { return isOn }
     if let number = number(key), number == 0 || number == 1 { return number == 1 }
-    if let value = config.string(forKey: ConfigKey(key)).flatMap({ Bool($0.lowercased()) }) {
-      return value
-    }
-    if isSet(key) { throw invalid(key, "expected true or false") }
-    return nil
+    let word = text(key)?.lowercased() ?? ""
+    if source(of: key) == .variable, word == "yes" || word == "no" { return word == "yes" }
+    guard let isOn = Bool(word) else { throw invalid(key, "expected true or false") }
+    return isOn
   }
 
   func address(_ key: String) throws(UsageFailure) -> Address? {
@@ -78,8 +92,12 @@ struct SettingReader {
 
   /// Reads a list, or a single comma-separated string.
   func strings(_ key: String) throws(UsageFailure) -> [String] {
-    if let texts = config.stringArray(forKey: ConfigKey(key)) { return texts }
-    return try string(key)?.split(separator: ",").map(String.init) ?? []
+    if case .list(let texts)? = self[key] { return texts }
+    guard let text = try string(key) else { return [] }
+    guard source(of: key) == .variable else { return text.split(separator: ",").map(String.init) }
+    return text.split(separator: ",", omittingEmptySubsequences: false).map { item in
+      String(item.drop(while: \.isWhitespace).reversed().drop(while: \.isWhitespace).reversed())
+    }
   }
 
   func addresses(_ key: String) throws(UsageFailure) -> [Address] {
@@ -102,10 +120,7 @@ struct SettingReader {
 
   /// Returns the source whose value is used for a key that is set.
   func source(of key: String) -> Source {
-    if flags.contains(AbsoluteConfigKey(key.split(separator: ".").map(String.init))) {
-      return .flag
-    }
-    return unsafe getenv(SettingReader.variable(key)) == nil ? .file : .variable
+    flags[key] != nil ? .flag : SettingReader.environment(key) != nil ? .variable : .file
   }
 
   /// Returns an error that names the key and the source of its value.
@@ -115,7 +130,7 @@ struct SettingReader {
     case .flag: place = " (set by --\(SettingReader.words(key).joined(separator: "-")))"
     case .variable: place = " (set by \(SettingReader.variable(key)))"
     case .file:
-      if let path, let line = file?.line(of: key) { place = " (set in \(path), line \(line))" }
+      if let file, let line = file.line(of: key) { place = " (set in \(file.path), line \(line))" }
     }
     return UsageFailure(.configuration, "\(key): \(what)\(place)")
   }
@@ -137,30 +152,14 @@ struct SettingReader {
 
   /// Reads an integer. Also accepts a quoted number, which templating tools often write.
   private func number(_ key: String) -> Int? {
-    config.int(forKey: ConfigKey(key)) ?? config.string(forKey: ConfigKey(key)).flatMap { Int($0) }
+    if case .integer(let number)? = self[key] { number } else { text(key).flatMap { Int($0) } }
   }
 
-  private func isSet(_ key: String) -> Bool {
-    let key = ConfigKey(key)
-    return config.string(forKey: key) != nil || config.double(forKey: key) != nil
-      || config.int(forKey: key) != nil || config.bool(forKey: key) != nil
-      || config.stringArray(forKey: key) != nil
+  private func text(_ key: String) -> String? {
+    if case .text(let text)? = self[key] { text } else { nil }
   }
-}
 
-extension SettingReader {
-  /// Creates a reader for a standalone worker, which has flags and variables but no configuration
-  /// file.
-  init(flags: [(AbsoluteConfigKey, String?)]) {
-    var given: [AbsoluteConfigKey: ConfigValue] = [:]
-    for case (let key, let value?) in flags {
-      given[key] = ConfigValue(.string(value), isSecret: false)
-    }
-    let providers: [any ConfigProvider] = [
-      InMemoryProvider(name: "flags", values: given),
-      EnvironmentVariablesProvider().prefixKeys(with: "carillon"),
-    ]
-    self.init(
-      config: ConfigReader(providers: providers), flags: Set(given.keys), path: nil, file: nil)
+  private static func environment(_ key: String) -> String? {
+    unsafe getenv(variable(key)).map { unsafe String(cString: $0) }
   }
 }

@@ -1,5 +1,4 @@
 import ArgumentParser
-import Configuration
 
 /// The tracing flags, shared by nodes and workers.
 struct TraceFlags: ParsableArguments {
@@ -34,7 +33,7 @@ struct TraceFlags: ParsableArguments {
       valueName: "file"))
   var tracesHeaders: String?
 
-  var values: [(AbsoluteConfigKey, String?)] {
+  var values: [(String, String?)] {
     [
       ("traces.endpoint", tracesEndpoint), ("traces.sample", tracesSample),
       ("traces.service", tracesService), ("traces.authority", tracesAuthority),

@@ -1,4 +1,3 @@
-import Configuration
 import Sandbox
 import TraceExport
 import Units
@@ -53,20 +52,17 @@ struct TraceSettings {
   /// Reads the ratio, which is a string in a flag or variable, and an integer or a double in the
   /// file.
   private static func readRatio(_ reader: SettingReader) throws(UsageFailure) -> Double {
-    let (name, key) = ("traces.sample", ConfigKey("traces.sample"))
-    let expected = "expected a number from 0 to 1, such as 0.01"
-    let ratio: Double?
-    if let text = reader.config.string(forKey: key) {
-      ratio = Double(text)
-    } else if let number = reader.config.double(forKey: key) {
-      ratio = number
-    } else if let whole = reader.config.int(forKey: key) {
-      ratio = Double(whole)
-    } else {
-      do { _ = try reader.string(name) } catch { throw reader.invalid(name, expected) }
-      return 1
+    let ratio: Double? =
+      switch reader["traces.sample"] {
+      case nil: 1
+      case .text(let text)?: Double(text)
+      case .decimal(let number)?: number
+      case .integer(let whole)?: Double(whole)
+      case .bool?, .list?: nil
+      }
+    guard let ratio, (0...1).contains(ratio) else {
+      throw reader.invalid("traces.sample", "expected a number from 0 to 1, such as 0.01")
     }
-    guard let ratio, (0...1).contains(ratio) else { throw reader.invalid(name, expected) }
     return ratio
   }
 

@@ -3,6 +3,7 @@ import CLinux
 import Certificates
 import Client
 import GRPC
+import Gateway
 import Logging
 import Messages
 import NIOCore

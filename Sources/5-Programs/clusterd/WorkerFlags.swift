@@ -1,5 +1,4 @@
 import ArgumentParser
-import Configuration
 
 /// The flags that control what jobs may do on this host, shared by nodes and standalone workers.
 struct WorkerFlags: ParsableArguments {
@@ -85,7 +84,7 @@ struct WorkerFlags: ParsableArguments {
       """, valueName: "launcher,..."))
   var workerUnconfined: String?
 
-  var values: [(AbsoluteConfigKey, String?)] {
+  var values: [(String, String?)] {
     [
       ("worker.path", workerPath), ("worker.labels", workerLabels), ("worker.users", workerUsers),
       ("worker.commands", workerCommands), ("worker.isolation", workerIsolation),

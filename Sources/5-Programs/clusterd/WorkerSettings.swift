@@ -1,4 +1,3 @@
-import Configuration
 import Messages
 import Sandbox
 import Worker

@@ -361,6 +361,10 @@ package struct Bug: Sendable {
       "ignores-slow-writes", .ignoresSlowStore,
       "A leader stays in office although writes of its state hang",
       needs: [.slowStateWrite]),
+    replica(
+      "passes-barriers", .passesBarriers,
+      "A node continues with a converted state that a later conversion has superseded",
+      needs: [.earlierData, .kill]),
   ]
 
   package init?(named name: String) {

@@ -33,6 +33,8 @@ public struct Outcome: Sendable {
     public var restarts = 0
     /// The number of snapshots installed.
     public var snapshots = 0
+    /// The number of converted states installed by the nodes that converted them.
+    public var conversions = 0
     public var applied: UInt64 = 0
     public var calls = 0
     public var answered = 0

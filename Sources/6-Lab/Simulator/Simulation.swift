@@ -26,6 +26,8 @@ public final class Simulation {
   var network = Network()
   /// Whether the faults have ended.
   var isHealed = false
+  /// Whether new faults wait, so that the clients can finish their setup.
+  var pausesFaults = false
   /// The follower that all faults affect, and the leader that must keep leading.
   var steady: (victim: Int, leader: NodeID)?
 
@@ -57,7 +59,7 @@ public final class Simulation {
   /// Whether the nodes run two different builds.
   var hasMixedBuilds = false
   /// Whether a connection first reports the version that its node's build knows, as it does between
-  /// mixed builds. Without that report, the cluster stays at the first machine version.
+  /// mixed builds. Without that report, the cluster keeps its machine version.
   var reportsBuilds = false
   /// The highest index that was applied a while after the faults. Every member must reach it soon.
   var catchUpTarget: LogIndex?
@@ -87,9 +89,7 @@ public final class Simulation {
   /// checks everything.
   public func run() -> Outcome {
     if let plan = mix.liveness { return runLiveness(plan) }
-    // A few seeds stay at the first machine version, as a cluster does until its last node is
-    // upgraded.
-    reportsBuilds = seed % 16 != 14
+    reportsBuilds = !mix.keepsVersion
     beginClients()
     advance(until: now + mix.duration)
     heal()

@@ -13,29 +13,21 @@ struct KeysCommand: ParsableCommand {
 
   @Option(help: "The number of keys per second.") var rate = 700
   @Option(help: "The virtual duration. Keys expire after 24 hours.") var hours = 26
-  @Option(help: "The machine version. Version 9 uses the table and limit of release 0.3.0.")
-  var machineVersion = StateMachine.newestVersion
 
   private static let start = Instant(seconds: 1_800_000_000)
   /// The number of entries that are timed together, because reading the clock costs as much as an entry.
   private static let entriesPerSample = 100
 
   func validate() throws {
-    guard (1...100_000).contains(rate), (1...10_000).contains(hours),
-      (9...StateMachine.newestVersion).contains(machineVersion)
-    else {
-      throw ValidationError(
-        """
-        --rate must be 1 to 100000, --hours 1 to 10000, and --machine-version 9 to \
-        \(StateMachine.newestVersion)
-        """)
+    guard (1...100_000).contains(rate), (1...10_000).contains(hours) else {
+      throw ValidationError("--rate must be 1 to 100000, and --hours 1 to 10000")
     }
   }
 
   func run() throws {
     var machine = StateMachine()
     var output = ApplyOutput()
-    let raise = RaiseVersionCommand(machineVersion).encoded()
+    let raise = RaiseVersionCommand(StateMachine.newestVersion).encoded()
     apply(Command(CommandHeader(.raiseVersion), body: raise), &machine, &output)
     let settings = Array(output.changes)
     let baseline = try peakMemory()

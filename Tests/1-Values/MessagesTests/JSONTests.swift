@@ -138,9 +138,7 @@ import Units
     (.milliseconds(-250), "-0.250s"), (.zero, "0s"), (.milliseconds(1), "0.001s"),
   ])
   func durationsAreWrittenInSeconds(_ duration: TimeSpan, _ expected: String) {
-    var writer = JSONWriter()
-    writer.value(duration)
-    #expect(writer.text == "\"\(expected)\"")
+    #expect(Timeouts(attempt: duration).json == #"{"attempt":"\#(expected)"}"#)
   }
 
   @Test(arguments: [

@@ -1,3 +1,4 @@
+import MessageSchema
 import Messages
 import Testing
 import Units

@@ -44,14 +44,14 @@ struct ReferenceRules {
         continue
       }
       if known.isOutputOnly || only?.contains(known.name) == false { continue }
-      if known.since == 0 || known.since > version {
+      if known.since > version {
         if !found.contains(known.name) { found.append(known.name) }
       } else if known.type == 14 {
-        let number = ReferenceRules.number(field.content)
-        guard number != 0 else { continue }
-        let value = schema.values[known.typeName]?.first { $0.number == number }
-        if (value?.since ?? 0) == 0 || value?.since ?? 0 > version {
-          found.append("\(known.name) \(value?.name ?? "\(number)")")
+        for number in ReferenceRules.numbers(field.content) {
+          let value = schema.values[known.typeName]?.first { $0.number == number }
+          if value?.since ?? .max > version {
+            found.append("\(known.name) \(value?.name ?? "\(number)")")
+          }
         }
       } else if known.type == 11, isOwn(known.typeName) {
         let isResource = resourceFields != nil && !known.isRepeated
@@ -72,7 +72,7 @@ struct ReferenceRules {
     for field in ReferenceRules.fields(bytes) {
       guard
         let known = schema.messages[name]?.fields.first(where: { $0.number == field.number }),
-        known.since != 0, known.since <= version, !known.isWording
+        known.since <= version, !known.isWording
       else { continue }
       if known.type == 11, isOwn(known.typeName) {
         wire.blob(field.number, kept(field.content, known.typeName))
@@ -91,6 +91,12 @@ struct ReferenceRules {
 
   private static func number(_ varint: Bytes) -> UInt64 {
     varint.reversed().reduce(0) { $0 << 7 | UInt64($1 & 0x7F) }
+  }
+
+  /// Reads one number, or the numbers of a packed list.
+  private static func numbers(_ bytes: Bytes) -> [UInt64] {
+    guard let last = bytes.firstIndex(where: { $0 < 0x80 }) else { return [] }
+    return [number(Array(bytes[...last]))] + numbers(Array(bytes[(last + 1)...]))
   }
 
   private static func fields(_ bytes: Bytes) -> [Field] {

@@ -1,4 +1,5 @@
 import Foundation
+import MessageSchema
 import Messages
 import Testing
 import Units
@@ -153,6 +154,23 @@ import Units
         == #"{"payload":"eyJtYWNoaW5lcyI6NDEyfQ==","contentType":"text/plain","#
         + #""result":{"machines":412}}"#
     )
+  }
+
+  @Test func canonicalJSONHasNothingOfTheRESTStyle() {
+    #expect(ListJobsResponse().json == "{}")
+    #expect(Execution(duration: .milliseconds(2)).json == #"{"duration":"0.002s"}"#)
+    #expect(EnqueueRequest(payload: Bytes("[\n1]".utf8)).json == "{\"payload\":[\n1]}")
+  }
+
+  @Test(arguments: Registry.messages.indices)
+  func jsonHasTheFieldsInTheOrderOfTheirDeclarations(_ index: Int) throws {
+    let type = Registry.messages[index]
+    var random = RandomMessages(schema: RoundTripTests.schema, draw: SeededGenerator(seed: 1))
+    let message = try type.init(decoding: random.message(type.typeName))
+    let keys = try #require(try JSON(parsing: message.json).objectMembers).map(\.key)
+    let declared = try #require(MessageSchema.Schema.all[type.typeName]).declaredFields.map(
+      \.jsonName)
+    #expect(keys == declared.filter(keys.contains))
   }
 
   @Test func sealedFieldsAreNeverWritten() {

@@ -8,7 +8,7 @@ import Units
   static let schema = RoundTripTests.schema
   static let own = Registry.messages.filter { $0.typeName.hasPrefix("carillon.v1.") }
 
-  // MARK: What release 0.1.0 accepted and refused
+  // MARK: What the previous machine version rejects
 
   struct Case: Sendable, CustomTestStringConvertible {
     var message: any WireMessage
@@ -34,93 +34,45 @@ import Units
     return CreateJobRequest(job: job)
   }
 
-  static let enqueues: [Case] = [
-    Case(enqueue { $0.placement = Placement() }),
-    Case(
-      enqueue { $0.placement = Placement(required: "x", preferred: "y") },
-      ["placement.required", "placement.preferred"]),
-    Case(enqueue { $0.target = Target() }),
-    Case(enqueue { $0.target = Target(mode: .one, count: 3) }),
-    Case(enqueue { $0.target = Target(mode: .all) }, ["target.mode ALL"]),
+  static let keyed = Deduplication(key: "k")
+
+  static let cases: [Case] = [
+    Case(enqueue { $0.placement = Placement(required: "x", preferred: "y") }),
+    Case(enqueue { $0.target = Target(mode: .all) }),
     Case(enqueue { $0.target = Target(mode: .unrecognized(9)) }, ["target.mode 9"]),
     Case(enqueue { $0.deduplication = Deduplication() }),
-    Case(enqueue { $0.deduplication = Deduplication(conflict: .keep) }),
-    Case(enqueue { $0.deduplication = Deduplication(conflict: .refuse) }),
-    Case(
-      enqueue {
-        $0.deduplication = Deduplication(
-          conflict: .replace, keyPointer: "/a", window: .seconds(1))
-      },
-      ["deduplication.conflict REPLACE", "deduplication.key_pointer", "deduplication.window"]),
-    Case(enqueue { $0.retry = RetryPolicy() }, ["retry"]),
-    Case(enqueue { $0.childPolicy = .ignore }),
-    Case(enqueue { $0.children = [EnqueueRequest(), EnqueueRequest()] }, ["children"]),
+    Case(enqueue { $0.deduplication = keyed }, ["deduplication.key"]),
     Case(
       EnqueueBatchRequest(requests: [
-        enqueue { _ in }, enqueue { $0.fairnessWeight = 1 }, enqueue { _ in },
-        enqueue { $0.placement = Placement(required: "x") },
+        enqueue { _ in }, enqueue { $0.deduplication = keyed }, enqueue { _ in },
+        enqueue { $0.deduplication = keyed },
       ]),
-      ["requests[1].fairness_weight", "requests[3].placement.required"]),
-  ]
-
-  static let definitions: [Case] = [
-    Case(create { $0.rate = RateLimit() }, ["job.rate"]),
-    Case(create { $0.placement = Placement() }),
-    Case(create { $0.deduplication = Deduplication(conflict: .keep) }, ["job.deduplication"]),
+      ["requests[1].deduplication.key", "requests[3].deduplication.key"]),
+    Case(step { $0.needsNothing = true }, ["job.steps[1].needs_nothing"]),
+    Case(step { $0.stopOnError = false }, ["job.steps[1].stop_on_error"]),
     Case(
-      create { $0.retry = RetryPolicy(retries: 0, lostLimit: 2, finalExitCodes: [0]) },
-      ["job.retry.lost_limit", "job.retry.final_exit_codes"]),
-    Case(create { $0.concurrency = Concurrency(limit: 1, keyPointer: "/a") }),
-    Case(create { $0.resources = ResourceLimits(scratchBytes: 1, strict: true) }),
-    // Output-only fields are ignored, even if no version sets them yet.
+      UpdateSettingsRequest(settings: Settings(backups: BackupSettings())), ["settings.backups"]),
+    // Output-only fields are ignored, even if the version does not set them.
     Case(
       create {
+        $0.defaultsVersion = 13
         $0.usualDuration = .seconds(1)
         $0.warnings = ["x"]
         $0.lastState = .unrecognized(77)
       }),
-    Case(UpdateQueueRequest(queue: Queue(name: "a", version: 3)), []),
-    Case(
-      CreateScheduleRequest(schedule: Schedule(name: "a", calendars: ["x"], priority: 1)),
-      ["schedule.calendars", "schedule.priority"]),
-    Case(
-      UpdateSettingsRequest(
-        settings: Settings(
-          retention: Retention(
-            completed: Retention.Rule(age: .seconds(1), count: 1), cancelled: Retention.Rule()))),
-      ["settings.retention.completed.count", "settings.retention.cancelled"]),
     // Fields that the mask does not name are not read.
+    Case(UpdateJobRequest(job: Job(name: "a", deduplication: keyed), updateMask: ["description"])),
     Case(
       UpdateJobRequest(
-        job: Job(name: "a", rate: RateLimit(), fairnessWeight: 1), updateMask: ["description"])),
+        job: Job(name: "a", deduplication: keyed), updateMask: ["deduplication.window"]),
+      ["job.deduplication.key"]),
     Case(
-      UpdateJobRequest(
-        job: Job(
-          name: "a", retry: RetryPolicy(lostLimit: 1), rate: RateLimit(), fairnessWeight: 1),
-        updateMask: ["retry.retries", "rate"]),
-      ["job.retry.lost_limit", "job.rate"]),
+      WorkRequest(message: .log(LogChunk(compression: .unrecognized(9)))), ["log.compression 9"]),
   ]
 
-  static let reports: [Case] = [
-    Case(CancelExecutionRequest(execution: "x", grace: .zero), ["grace"]),
-    Case(PauseQueueRequest(queue: "a", untilTime: .epoch), ["until_time"]),
-    Case(ReleaseRequest(validateOnly: true, makeUp: .each), ["validate_only", "make_up"]),
-    Case(
-      PublishEventsRequest(events: [EventDraft(name: "a", notBeforeTime: .epoch)]),
-      ["events[0].not_before_time"]),
-    Case(WorkRequest(message: .log(LogChunk(compression: .none)))),
-    Case(
-      WorkRequest(message: .log(LogChunk(compression: .unrecognized(2)))), ["log.compression 2"]),
-    Case(WorkRequest(message: .fail(Fail(signal: 9, next: .final(false))))),
-    Case(WorkRequest(message: .fail(Fail(next: .hold(Hold())))), ["fail.hold"]),
-    Case(
-      FailExecutionRequest(fail: Fail(result: [1], events: [EventDraft()])),
-      ["fail.result", "fail.events"]),
-  ]
-
-  @Test(arguments: enqueues + definitions + reports)
-  func unsupportedFieldsAreThoseOfTheFirstRelease(_ row: Case) {
-    for version in [1, 2, 3] as [UInt32] {
+  @Test(arguments: cases)
+  func onlyNewerAndUnknownFieldsAreUnsupported(_ row: Case) {
+    for version in [0, 1, 12] as [UInt32] {
       let found = RulesTests.unsupportedFields(row.message, at: version)
       #expect(found.map(RulesTests.text) == row.refused)
     }
@@ -139,11 +91,26 @@ import Units
   // MARK: Causes, limits, odd bytes
 
   @Test func newerFieldIsReportedWithItsVersion() {
-    let found = RulesTests.unsupportedFields(EnqueueRequest(job: "a"), at: 0)
-    #expect(found == [UnsupportedField(path: "job", cause: .newer(1))])
+    let request = RulesTests.enqueue { $0.deduplication = RulesTests.keyed }
+    let found = RulesTests.unsupportedFields(request, at: 12)
+    #expect(found == [UnsupportedField(path: "deduplication.key", cause: .newer(13))])
+    #expect(RulesTests.unsupportedFields(request, at: 13).isEmpty)
   }
 
-  @Test func unknownFieldsAreReportedOnlyOnRequest() {
+  @Test(arguments: [12, 13] as [UInt32])
+  func whatIsNotStoredIsUnsupportedAtEveryVersion(_ version: UInt32) {
+    #expect(
+      RulesTests.unsupportedFields(Binding(role: .anyone), at: version)
+        == [UnsupportedField(path: "role", value: "ANYONE", cause: .unsupported)])
+    #expect(
+      RulesTests.unsupportedFields(EnqueueResponse(warnings: ["x"]), at: version)
+        == [UnsupportedField(path: "warnings", cause: .unsupported)])
+    let execution = Execution(id: "x", workerHost: "h").encoded()
+    #expect(Execution.rules.kept(execution, at: version) == Execution(id: "x").encoded())
+    #expect(Execution.rules.known(execution, at: version) == execution)
+  }
+
+  @Test func unknownFieldsAreReported() {
     let job = WireWriter.make {
       $0.text(1, "a")
       $0.number(999, 1)
@@ -154,11 +121,10 @@ import Units
     }
     let rules = CreateJobRequest.rules
     #expect(
-      rules.unsupportedFields(in: bytes, at: 3) == [
+      rules.unsupportedFields(in: bytes, at: 12) == [
         UnsupportedField(path: "job: field 999", cause: .unknown),
         UnsupportedField(path: "field 1000", cause: .unknown),
       ])
-    #expect(rules.unsupportedFields(in: bytes, at: 3, countsUnknown: false).isEmpty)
   }
 
   /// protobuf-c takes a field's number modulo 2^29. Other readers may find another field, so such a
@@ -169,38 +135,33 @@ import Units
     let bytes = WireWriter.make { $0.blob(1, job) }
     let rules = CreateJobRequest.rules
     #expect(
-      rules.unsupportedFields(in: bytes, at: 3) == [UnsupportedField(path: "", cause: .malformed)])
-    #expect(rules.unsupportedFields(in: bytes, at: 2, countsUnknown: false).isEmpty)
+      rules.unsupportedFields(in: bytes, at: 12) == [UnsupportedField(path: "", cause: .malformed)])
   }
 
   @Test func reportedFieldsAreLimited() {
-    let requests = Array(repeating: RulesTests.enqueue { $0.retry = RetryPolicy() }, count: 100)
+    let request = RulesTests.enqueue { $0.deduplication = RulesTests.keyed }
+    let requests = Array(repeating: request, count: 100)
     let bytes = EnqueueBatchRequest(requests: requests).encoded()
     let rules = EnqueueBatchRequest.rules
     #expect(rules.unsupportedFields(in: bytes, at: 1).count == 20)
     #expect(
-      rules.unsupportedFields(in: bytes, at: 1, limit: 3).map(\.path).last == "requests[2].retry")
+      rules.unsupportedFields(in: bytes, at: 1, limit: 3).map(\.path).last
+        == "requests[2].deduplication.key")
   }
 
   /// The rules see what the decoder sees: zero and empty values count as absent, and the last of
   /// several values wins.
   @Test func rulesSeeWhatTheDecoderSees() {
-    let zero = WireWriter.make {
-      $0.number(30, 0)
-      $0.text(7, "")
-      $0.number(30, 5)
-      $0.number(30, 0)
-      $0.blob(29, WireWriter.make { $0.number(1, 3) })
+    func paths(_ bytes: Bytes, _ rules: MessageRules) -> [String] {
+      rules.unsupportedFields(in: bytes, at: 12).map(\.path)
     }
-    #expect(
-      EnqueueRequest.rules.unsupportedFields(in: zero, at: 1).map(\.path) == ["target.mode"])
-    let replaced = WireWriter.make {
-      $0.blob(10, [])
-      $0.number(8, 1)
-    }
-    #expect(Fail.rules.unsupportedFields(in: replaced, at: 1).isEmpty)
-    let emptyList = WireWriter.make { $0.blob(8, []) }
-    #expect(RetryPolicy.rules.unsupportedFields(in: emptyList, at: 1).isEmpty)
+    let (set, zero) = (WireWriter.make { $0.number(30, 1) }, WireWriter.make { $0.number(30, 0) })
+    #expect(paths(zero + set, FlowStep.rules) == ["needs_nothing"])
+    #expect(paths(set + zero, FlowStep.rules).isEmpty)
+    #expect(paths(WireWriter.make { $0.text(1, "") }, BackupSettings.rules).isEmpty)
+    let (anyone, viewer) = (Binding(role: .anyone).encoded(), Binding(role: .viewer).encoded())
+    #expect(paths(viewer + anyone, Binding.rules) == ["role"])
+    #expect(paths(anyone + viewer, Binding.rules).isEmpty)
   }
 
   @Test func malformedBytesAreReportedAndKept() {
@@ -213,7 +174,8 @@ import Units
     }
     var deep = Bytes()
     for _ in 0..<200 { deep = WireWriter.make { $0.blob(4, deep) } }
-    #expect(EnqueueResponse.rules.kept(deep, at: 1).isEmpty)
+    #expect(EnqueueResponse.rules.kept(deep, at: 1) == deep)
+    #expect(EnqueueResponse.rules.unsupportedFields(in: deep, at: 1).map(\.cause) == [.malformed])
     #expect(EnqueueRequest.rules.unsupportedFields(in: deep, at: 1).count <= 1)
   }
 
@@ -237,7 +199,6 @@ import Units
 
   @Test func deletedFieldIsReportedWithItsReplacementAfterItsLastVersion() {
     for (request, path, replacement) in RulesTests.deleted {
-      #expect(RulesTests.unsupportedFields(request, at: 11).allSatisfy { $0.cause == .newer(12) })
       #expect(RulesTests.unsupportedFields(request, at: 12).isEmpty)
       let found = RulesTests.unsupportedFields(request, at: 13)
       #expect(found.map(\.path) == [path])
@@ -274,7 +235,7 @@ import Units
         var random = RandomMessages(
           schema: RulesTests.schema, draw: SeededGenerator(seed: seed))
         let bytes = random.message(type.typeName)
-        for version in [0, 1] as [UInt32] {
+        for version in [1, 12] as [UInt32] {
           let reference = ReferenceRules(schema: RulesTests.schema, version: UInt64(version))
           let what = "\(type.typeName), seed \(seed), version \(version)"
           let found = type.rules.unsupportedFields(in: bytes, at: version, limit: .max)
@@ -292,7 +253,7 @@ import Units
   }
 
   @Test func keptAnswerLacksNewFieldsAndWording() {
-    var job = Job(name: "a", handler: "run", rate: RateLimit(permits: 1))
+    var job = Job(name: "a", handler: "run", defaultsVersion: 13)
     job.warnings = ["no worker"]
     var execution = Execution(id: "x", state: .pending)
     execution.waiting = Waiting(reason: .noWorker, detail: "no worker serves it")
@@ -307,14 +268,12 @@ import Units
     #expect(ApplyJobsResponse.rules.kept(answer.encoded(), at: 1) == without.encoded())
   }
 
-  /// What a build reads that knows only earlier versions: fields of later versions are absent.
-  /// The first release knows `fairness_weight`, so it stays and that build refuses it itself.
   @Test func earlierBuildSeesOnlyKnownFields() throws {
-    let request = RulesTests.enqueue { $0.fairnessWeight = 3 }
-    #expect(EnqueueRequest.rules.known(request.encoded(), at: 1) == request.encoded())
-    let before = EnqueueRequest.rules.known(request.encoded(), at: 0)
-    #expect(try EnqueueRequest(decoding: before) == EnqueueRequest(fairnessWeight: 3))
-    #expect(EnqueueRequest.rules.known([0xFF], at: 0) == [0xFF])
+    let request = RulesTests.enqueue { $0.deduplication = RulesTests.keyed }
+    #expect(EnqueueRequest.rules.known(request.encoded(), at: 13) == request.encoded())
+    let before = try EnqueueRequest(decoding: EnqueueRequest.rules.known(request.encoded(), at: 12))
+    #expect(before == RulesTests.enqueue { $0.deduplication = Deduplication() })
+    #expect(EnqueueRequest.rules.known([0xFF], at: 12) == [0xFF])
   }
 
   @Test func damagedBytesAreReadWithinTheirBounds() {
@@ -336,38 +295,12 @@ import Units
     }
   }
 
-  // MARK: What has no version
+  // MARK: Methods
 
-  @Test func everyFieldOfAWriteHasAVersion() {
-    // That role only describes methods.
-    #expect(RulesTests.withoutVersion() == ["Access.Role.ANYONE"], "give it a (since) in proto/")
-  }
-
-  private static func withoutVersion() -> [String] {
-    var found: [String] = []
-    var seen: Set<String> = []
-    var left = Methods.all.filter { $0.since != nil }.flatMap { [$0.request, $0.response] }
-    while let name = left.popLast() {
-      guard name.hasPrefix("carillon.v1."), seen.insert(name).inserted else { continue }
-      let short = name.dropFirst("carillon.v1.".count)
-      found += (schema.values[name] ?? []).filter { $0.number != 0 && $0.since == 0 }
-        .map { "\(short).\($0.name)" }
-      guard let message = schema.messages[name], !message.isMapEntry else { continue }
-      for field in message.fields {
-        if field.since == 0 {
-          if field.isOutputOnly || field.isWording { continue }
-          found.append("\(short).\(field.name)")
-        } else {
-          left.append(field.typeName)
-        }
-      }
-    }
-    return found
-  }
-
-  @Test func onlyMethodsThatChangeStateHaveAVersion() {
-    #expect(Methods.ExecutionService.enqueue.since == 1)
-    #expect(Methods.WorkerService.work.since == 1)
+  @Test func onlyCommandsHaveAVersion() {
+    #expect(Methods.ExecutionService.enqueue.since == 0)
+    #expect(Methods.WorkerService.work.since == 0)
+    #expect(Methods.MaintenanceService.createBackup.since == 13)
     #expect(Methods.ExecutionService.getExecution.since == nil)
     #expect(Methods.MaintenanceService.compact.since == nil)
     #expect(Methods.ExecutionService.enqueue.requestRules == EnqueueRequest.rules)

@@ -1,3 +1,4 @@
+import MessageSchema
 import Messages
 import Units
 
@@ -46,7 +47,7 @@ struct Schema {
     var type = 0
     var typeName = ""
     var oneof: Int?
-    /// The field options with these names; `since` is 0 if the field has none.
+    /// The field options with these names; `since` is `.max` if the field is `not_stored`.
     var since: UInt64 = 0
     var isWording = false
     var isOutputOnly = false
@@ -104,8 +105,8 @@ struct Schema {
   private static func value(_ bytes: Bytes) -> Value {
     let raw = fields(bytes)
     let options = fields(raw.last { $0.0 == 3 }?.1 ?? [])
-    return Value(
-      name: text(raw, 1), number: number(raw, 2), since: number(options, 50_006))
+    let since = number(options, 50_023) == 0 ? number(options, 50_006) : .max
+    return Value(name: text(raw, 1), number: number(raw, 2), since: since)
   }
 
   private static func field(_ bytes: Bytes) -> Field {
@@ -113,7 +114,7 @@ struct Schema {
     var field = Field()
     let options = fields(raw.last { $0.0 == 8 }?.1 ?? [])
     field.name = text(raw, 1)
-    field.since = number(options, 50_004)
+    field.since = number(options, 50_022) == 0 ? number(options, 50_004) : .max
     field.isWording = number(options, 50_005) != 0
     field.isOutputOnly = number(options, 50_008) != 0
     field.number = Int(number(raw, 3))

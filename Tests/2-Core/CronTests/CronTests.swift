@@ -66,22 +66,18 @@ import Units
         after = try #require(next)
       }
     }
-    // Release 0.1.0 refuses such ranges, and so does the parser without `allowsWraparound`.
-    #expect(throws: CronError.self) {
-      try CronExpression(parsing: "0 7 * * FRI-MON", allowsWraparound: false)
-    }
   }
 
   @Test func ambiguousIntervalIsRejectedOnlyWhenNew() throws {
     #expect(try Interval(parsing: "@every 1M").words == "every minute")
     let error = try #require(throws: CronError.self) {
-      try Recurrence(checking: "@every 1M", anchor: .epoch, allowsWraparound: true)
+      try Recurrence(checking: "@every 1M", anchor: .epoch)
     }
     #expect(error.hint == "use m for minutes or mo for months")
     #expect(error.read == "M")
     for text in ["@every 1m", "@every 1MO", "@every 5Min", "@every 2H", "@every 1 MONTH"] {
       #expect(throws: Never.self) {
-        try Recurrence(checking: text, anchor: .epoch, allowsWraparound: true)
+        try Recurrence(checking: text, anchor: .epoch)
       }
     }
   }
@@ -95,7 +91,7 @@ import Units
   func daysThatQuartzNumbersDifferentlyAreRejected(_ text: String, _ named: String?) throws {
     let stored = try Recurrence(parsing: text, anchor: .epoch)
     do throws(CronError) {
-      let new = try Recurrence(checking: text, anchor: .epoch, allowsWraparound: true)
+      let new = try Recurrence(checking: text, anchor: .epoch)
       #expect(named == nil && new == stored)
     } catch {
       #expect(error.hint.hasPrefix("write '\(named ?? "nothing")' for"))

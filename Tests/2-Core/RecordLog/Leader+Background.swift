@@ -2,8 +2,7 @@ import Messages
 import StateMachine
 import Units
 
-/// What the leader does in the background from machine version 9 on, and workers that can run
-/// every job of that version.
+/// What the leader does in the background, and workers that can run every job.
 extension Leader {
   /// Advances time, and then finishes the work that has become due.
   mutating func pass(_ duration: TimeSpan) {
@@ -27,12 +26,10 @@ extension Leader {
     hello.host = host
     hello.handlers = [HandlerName(name: "run", version: "1.2")]
     hello.capabilities = Leader.capabilities
-    if machine.version >= .v10 {
-      hello.capabilities?.features += [
-        "keep-background", "success-exit-codes", "parameters", "reuse",
-        LauncherName.feature(of: "box"),
-      ]
-    }
+    hello.capabilities?.features += [
+      "keep-background", "success-exit-codes", "parameters", "reuse",
+      LauncherName.feature(of: "box"),
+    ]
     hello.capabilities?.features += workerFeatures
     hello.capabilities?.bootId = boot
     hello.capabilities?.bootTime = boot.isEmpty ? nil : clock

@@ -3,7 +3,7 @@ import ReleasedLog
 import StateMachine
 import Units
 
-/// Expectations that name the rule of a refusal, which exists from machine version 3 on.
+/// Expectations that name the rule of a refusal.
 extension Leader {
   /// Sends a request that apply must refuse by the rule of this name (`Coverage.rule`).
   mutating func expect(
@@ -39,21 +39,6 @@ extension Leader {
     _ found: Value, is expected: Value, file: String = #fileID, line: UInt = #line
   ) {
     if found != expected { unexpected.append("\(file):\(line): \(found) is not \(expected)") }
-  }
-
-  /// Checks a value that machine version 12 has changed.
-  mutating func check<Value: Equatable>(
-    _ found: Value, at11 old: Value, at12 new: Value, file: String = #fileID, line: UInt = #line
-  ) {
-    check(found, is: isVersion12 ? new : old, file: file, line: line)
-  }
-
-  /// Sends a request that machine version 12 decides differently. A nil rule means that it is accepted.
-  mutating func expect(
-    at11 old: String?, at12 new: String?, _ kind: CommandKind, _ message: some WireMessage,
-    file: String = #fileID, line: UInt = #line
-  ) {
-    expect(isVersion12 ? new : old, kind, bytes: message.encoded(), file: file, line: line)
   }
 }
 

@@ -2,7 +2,7 @@ import Messages
 import StateMachine
 import Units
 
-/// The leader's own work from machine version 11 on, and the reports of many attempts at once.
+/// The leader's own work, and the reports of many attempts at once.
 extension Leader {
   // MARK: Attempts
 
@@ -13,9 +13,9 @@ extension Leader {
 
   /// Ends all running attempts in one entry. A failure is final unless the job has retries left.
   ///
-  /// Each result contains a list, and from machine version 11 on each attempt has an output.
+  /// Each result contains a list, and each attempt has an output.
   mutating func endAttempts(fails: (Execution) -> Bool = { _ in false }) {
-    let report = machine.version >= .v11 ? AttemptReport(outputs: [Label("k", "out")]) : nil
+    let report = AttemptReport(outputs: [Label("k", "out")])
     let commands = running.map { grant in
       let (id, token, state) = (
         grant.execution.text, grant.token.rawValue, execution(grant.execution)
@@ -108,7 +108,7 @@ extension Leader {
   mutating func setTimeBack(by duration: TimeSpan) {
     let search = ConfirmTimeCommand(rewindingTo: clock - duration)
     propose(.confirmTime, query(.earlyRuns, search.encoded()) ?? [])
-    if machine.version >= .v11 { rewindClock(by: duration) }
+    rewindClock(by: duration)
   }
 
   /// Moves logs to the bucket. All transfers fail if there is an error.

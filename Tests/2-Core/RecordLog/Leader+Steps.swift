@@ -6,16 +6,10 @@ import Units
 extension Leader {
   // MARK: Batches
 
-  /// Sends a batch in the form of the machine version in force.
   mutating func enqueueBatch(
     _ requests: [EnqueueRequest], expecting rule: String? = nil, file: String = #fileID,
     line: UInt = #line
   ) {
-    guard machine.version >= .v4 else {
-      let body = EnqueueBatchRequest(requests: requests).encoded()
-      expect(rule, .enqueueBatch, bytes: body, file: file, line: line)
-      return
-    }
     expect(rule, .enqueueItems, bytes: Leader.items(requests), file: file, line: line)
   }
 
@@ -107,7 +101,7 @@ extension Leader {
       nil, .applyModule, bytes: query(.rollback, request.encoded()) ?? [], file: file, line: line)
   }
 
-  // MARK: Workers and retention
+  // MARK: Workers
 
   @discardableResult
   mutating func open(_ hello: Hello, file: String = #fileID, line: UInt = #line) -> RecordID {
@@ -124,19 +118,5 @@ extension Leader {
   mutating func offer(_ execution: RecordID, to session: RecordID) -> Grant? {
     propose(.grant, GrantCommand(pairs: [.init(execution: execution, session: session)]).encoded())
     return grants.first
-  }
-
-  /// One pass of retention over all that has ended.
-  mutating func retain() {
-    var next = RecordID.none
-    repeat {
-      var start = Bytes()
-      if next != .none { start.append(bigEndian: next.rawValue) }
-      guard let body = query(.retention, start), !body.isEmpty,
-        let command = RetainCommand(body[...])
-      else { return }
-      next = command.next
-      propose(.retain, body)
-    } while next != .none
   }
 }

@@ -22,9 +22,6 @@ struct Leader {
   var workerFeatures: [String] = []
 
   var machine: StateMachine { recording.machine }
-  /// Whether the frozen code of versions 1 and 2 applies the commands.
-  var isVersion2: Bool { machine.version <= 2 }
-  var isVersion12: Bool { machine.version >= .v12 }
 
   // MARK: Entries
 
@@ -107,11 +104,10 @@ struct Leader {
     return []
   }
 
-  /// From machine version 3 on, `Services` refuses unsupported fields before the log. Recording such
+  /// `Services` refuses unsupported fields before the log. Recording such
   /// a request would keep a later version from supporting the field.
   private func reachesLog<Message: WireMessage>(_ message: Message) -> Bool {
-    isVersion2
-      || Message.rules.unsupportedFields(in: message.encoded(), at: machine.version).isEmpty
+    Message.rules.unsupportedFields(in: message.encoded(), at: machine.version).isEmpty
   }
 
   /// Sends a request that must be refused, unless that happens before the log.
@@ -149,17 +145,9 @@ struct Leader {
     apply([Leader.raise(to: version)])
   }
 
-  /// From machine version 3 on, the state keeps the release that raised the version.
+  /// The state keeps the release that raised the version.
   static func raise(to version: UInt32) -> Command {
-    let release =
-      switch version {
-      case ...2: ""
-      case ...8: "0.2.0"
-      case 9: "0.3.0"
-      case 10: "0.4.0"
-      case 11: "0.5.0"
-      default: "0.6.0"
-      }
+    let release = MachineVersion.releases[version] ?? Release.version
     return Command(
       CommandHeader(.raiseVersion, principal: release),
       body: RaiseVersionCommand(version).encoded())

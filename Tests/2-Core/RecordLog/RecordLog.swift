@@ -66,6 +66,7 @@ struct RecordLog {
     for path in paths {
       do {
         let log = try ReleasedLog(Bytes(Data(contentsOf: URL(fileURLWithPath: path))))
+        refuseEarlier(log.entries.lazy.compactMap(\.batch).first, in: path)
         differences += try log.replay(adding: &coverage).map { "\(path), \($0)" }
       } catch {
         stop(65, "\(path) cannot be replayed: \(error)")
@@ -83,6 +84,15 @@ struct RecordLog {
       let events = counts.events.sorted()
       print("  \(events.count) runtime events: \(events.joined(separator: " "))")
     }
+  }
+
+  /// - Parameter batch: the first batch of a log.
+  private static func refuseEarlier(_ batch: Bytes?, in path: String) {
+    guard let batch, StateMachine().needsConversion(toApply: batch) else { return }
+    stop(
+      65,
+      "\(path) begins before machine version \(StateMachine.oldestVersion), which is the oldest that "
+        + "this build applies: use a checkout of the release that wrote it")
   }
 
   private static func refuseExisting(_ path: String) {
@@ -123,6 +133,7 @@ struct RecordLog {
     while next <= log.last.index {
       for entry in try log.read(from: next, through: log.last.index, maxBytes: 8 << 20) {
         let isCommand = entry.kind == EntryKind.command.rawValue
+        if isCommand, !recording.machine.isFounded { refuseEarlier(entry.payload, in: path) }
         recording.apply(
           index: entry.index, term: entry.term, batch: isCommand ? entry.payload : nil)
         next = entry.index.next()

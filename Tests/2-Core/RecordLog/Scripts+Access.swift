@@ -178,7 +178,7 @@ extension Scripts {
     settings.auditAge = .hours(2)
     leader.expectAccepted(
       .updateSettings, UpdateSettingsRequest(settings: settings, updateMask: mask))
-    leader.retain()
+    leader.clean()
 
     // A new token removes those that ended more than 30 days ago.
     leader.tick(after: .hours(24 * 125))
@@ -186,6 +186,6 @@ extension Scripts {
     for _ in 0..<2 { leader.expectAccepted(.disableAccess, DisableAccessRequest()) }
     leader.principal = BuiltInPrincipal.anonymous
     leader.enqueue("ours")
-    leader.retain()
+    leader.clean()
   }
 }

@@ -50,9 +50,8 @@ extension Scripts {
       "exclusive": { $0.connection?.options = [Label("key", "k")] },
       "unknownReference": { $0.connection?.secret = "none" },
       "host.adminOnlyKey": { $0.connection?.secret = "reserved" },
-      "host.hasOwnWorker": { $0.host = "h1" },
     ]
-    for (rule, change) in refused where rule != "host.hasOwnWorker" || !leader.isVersion12 {
+    for (rule, change) in refused {
       var request = sshHost("db")
       change(&request)
       leader.expect(rule, .addHost, request)

@@ -2,7 +2,7 @@ import Messages
 import StateMachine
 import Units
 
-/// Alerts and their notifications, which machine versions 9 and 10 decide in different ways.
+/// Alerts and their notifications.
 extension Scripts {
   private static let pager = NoticeChannel(name: "pager", url: "https://example.org", allJobs: true)
 
@@ -16,7 +16,7 @@ extension Scripts {
       leader.expectAccepted(.createNoticeChannel, CreateNoticeChannelRequest(channel: channel))
     }
     var policy = NotifyPolicy(to: ["pager"], longerThan: .seconds(30), startWithin: .minutes(1))
-    if leader.machine.version >= .v10 { (policy.on, policy.remindEvery) = ([.output], .hours(1)) }
+    (policy.on, policy.remindEvery) = ([.output], .hours(1))
     let jobs: KeyValuePairs<String, Change<Job>> = [
       "failing": { $0.queue = "small" },
       "slow": { $0.timeouts = Timeouts(finishWithin: .minutes(2), withoutContact: .hours(1)) },
@@ -137,7 +137,6 @@ extension Scripts {
   }
 
   static func outboxes(_ leader: inout Leader) {
-    let isVersion10 = leader.machine.version >= .v10
     var channel = pager
     func update() {
       leader.expectAccepted(.updateNoticeChannel, UpdateNoticeChannelRequest(channel: channel))
@@ -159,17 +158,15 @@ extension Scripts {
       if round == 3 {
         channel.description = "repaired"
         update()
-      } else if round == 4, isVersion10 {
+      } else if round == 4 {
         (channel.headers, channel.headerSecrets) = ([Label("A", "b")], [Label("Key", "key")])
         (channel.bodyTemplate, channel.separate) = ("{{action}}", true)
         update()
       }
     }
-    if isVersion10 {
-      leader.expectAccepted(
-        .discardNotices, DiscardNoticesRequest(recipient: "pager", rejectedOnly: true))
-      heartbeats(&leader)
-    }
+    leader.expectAccepted(
+      .discardNotices, DiscardNoticesRequest(recipient: "pager", rejectedOnly: true))
+    heartbeats(&leader)
     channel = NoticeChannel(name: "pager", addresses: ["a@example.org"])
     update()
     leader.enqueue("stuck")

@@ -2,7 +2,7 @@ import Messages
 import StateMachine
 import Units
 
-/// Requests about alerts and access that machine versions 10 and 11 apply differently.
+/// Edge cases of alerts and access.
 extension Scripts {
   static let changedOversight: [Change<Leader>] = [
     changedChannels, omittedWork, roles, changedPeople, causedWork, changedCommands,

@@ -2,7 +2,7 @@ import Messages
 import StateMachine
 import Units
 
-/// Requests that both machine versions 9 and 10 can receive, and that they apply differently.
+/// Edge cases of flows, definitions, events and access.
 extension Scripts {
   static let changedRules: [Change<Leader>] = [
     flowJobs, waitingFlows, endingFlows, waitingHosts, repeatedRuns, changedDefinitions,
@@ -210,7 +210,7 @@ extension Scripts {
         """
       if leader.send(.applyModule, apply(json(text))).isRefusal { continue }
       var call = CallHookRequest(module: "hooked", route: "r", payload: json("{}"))
-      if leader.machine.version >= .v10 { call.headers = [Label("x-id", "1"), Label("X-Id", "1")] }
+      call.headers = [Label("x-id", "1"), Label("X-Id", "1")]
       leader.send(.callHook, call)
       for name in ["vm.up", "vm:up"] { leader.send(.publishEvents, events(name, 4)) }
       for id in leader.blocked { leader.cancel(id) }
@@ -218,13 +218,13 @@ extension Scripts {
     var consumer = Consumer(name: "c", filter: EventFilter(names: ["disk.*"]), maxDeliveries: 5)
     consumer.acknowledgeTimeout = .seconds(5)
     leader.expectAccepted(.createConsumer, CreateConsumerRequest(consumer: consumer))
-    if leader.machine.version >= .v10 { consumer.laggingAfter = .minutes(1) }
+    consumer.laggingAfter = .minutes(1)
     leader.send(
       .updateConsumer, UpdateConsumerRequest(consumer: consumer, updateMask: ["lagging_after"]))
     leader.expectAccepted(.publishEvents, events("disk.full", 3))
     for round in 0..<6 {
       let marks = leader.fetch("c")
-      for _ in 0..<2 where round == 0 && leader.machine.version >= .v10 {
+      for _ in 0..<2 where round == 0 {
         leader.expectAccepted(
           .extendDeliveries,
           ExtendDeliveriesRequest(consumer: "c", marks: marks, duration: .minutes(1)))

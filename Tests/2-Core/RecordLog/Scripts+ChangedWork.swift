@@ -2,7 +2,7 @@ import Messages
 import StateMachine
 import Units
 
-/// Requests about jobs, schedules and attempts that machine versions 10 and 11 apply differently.
+/// Edge cases of jobs, schedules and attempts.
 extension Scripts {
   static let changedWork: [Change<Leader>] = [
     flowJobs, changedReports, changedLaunchers, changedJobs, changedRequeues, changedHooks,
@@ -217,11 +217,10 @@ extension Scripts {
   }
 
   private static func changedSchedules(_ leader: inout Leader) {
-    let isVersion11 = leader.machine.version >= .v11
     leader.job("timed") {
       ($0.retry, $0.queue) = (RetryPolicy(retries: 0), "timed")
       $0.notify = NotifyPolicy(to: ["a@example.org"], startWithin: .seconds(5))
-      if isVersion11 { $0.notify?.afterFailures = 2 }
+      $0.notify?.afterFailures = 2
     }
     for catchUp: Schedule.CatchUp in [.each, .latest] {
       let schedule = Schedule(
@@ -234,7 +233,7 @@ extension Scripts {
         if isRestored { leader.restoreBackup() }
         leader.pass(due - leader.clock + .minutes(10))
         if isRestored {
-          let loss = isVersion11 ? due + .minutes(3) : nil
+          let loss = due + .minutes(3)
           leader.expectAccepted(.release, ReleaseRequest(rerunRunning: true, lossTime: loss))
         }
         let times = (0..<3).map { due + .minutes($0) }
@@ -249,9 +248,7 @@ extension Scripts {
     leader.send(
       .updateSettings,
       UpdateSettingsRequest(settings: Settings(), updateMask: ["scheduled_dead_letters"]))
-    if isVersion11 {
-      set(&leader, Settings(scheduledDeadLetters: 1), "scheduled_dead_letters")
-    }
+    set(&leader, Settings(scheduledDeadLetters: 1), "scheduled_dead_letters")
     // One run is created late, and a later one is held back by a pause.
     leader.pass(leader.nextDue(id) - leader.clock + .seconds(8))
     leader.fire(id)

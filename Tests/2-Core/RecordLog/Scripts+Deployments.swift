@@ -2,55 +2,8 @@ import Messages
 import StateMachine
 import Units
 
-/// What version 8 reads as a manifest, how it deploys one, and the events of its handlers.
+/// Deploys of a module, and the events of its handlers.
 extension Scripts {
-  static func manifestSyntax(_ leader: inout Leader) {
-    func module(_ more: String) -> String {
-      String(
-        decoding: manifest("s", handlers: #"{"name":"s","handler":"h.sh",\#(more)}"#), as: UTF8.self
-      )
-    }
-    let refused = [
-      ("badName", "{}"), ("badName", #"{"name":""}"#),
-      ("badName", #"{"version":"1.0.0","capabilities":{"jobs":{"handlers":[]}}}"#),
-      ("jsonSyntax", "// a comment\n{\"name\":\"s\"}"), ("jsonSyntax", #"{/* a */"name":"s"}"#),
-      ("jsonSyntax", "{\"name\":\"s\" // a comment\n}"), ("jsonSyntax", #"{"name":"s"} // end"#),
-      ("jsonSyntax", #"{"name":"s",}"#), ("jsonSyntax", module(#""config":[1,]"#)),
-      ("jsonSyntax", module(#""config":{"a":1,}"#)), ("wrongType", #"{"name":null}"#),
-      ("wrongType", #"{"name":"s","version":null}"#),
-      ("wrongType", #"{"name":"s","capabilities":null}"#),
-      ("wrongType", #"{"name":"s","capabilities":{"jobs":{"handlers":null}}}"#),
-      ("unknownMember", #"{"name":"s","$schema":"x"}"#),
-      ("unknownMember", #"{"name":"s","capabilities":{"api":{"routes":[]}}}"#),
-      ("durationOutOfRange", module(#""timeout":"721h""#)),
-      ("badPointer", module(#""indexedLabels":[{"key":"k","pointer":"a"}]"#)),
-    ]
-    for (rule, text) in refused { leader.expect(rule, .applyModule, apply(Bytes(text.utf8))) }
-
-    var members = ["300000.0", "3e5", "300000.5"].map { ("wrongType", #""timeout":\#($0)"#) }
-    members += [
-      #""retries":3.0"#, #""priority":2.0"#, #""resources":{"memoryBytes":1e9}"#,
-      #""retries":null"#, #""priority":null"#, #""concurrency":null"#,
-    ].map { ("numberExpected", $0) }
-    members += [
-      "timeout", "schedule", "timezone", "enabled", "description", "queue", "resources",
-      "indexedLabels",
-    ].map { ("wrongType", #""\#($0)":null"#) }
-    for (rule, member) in members {
-      leader.expect(rule, .applyModule, apply(Bytes(module(member).utf8)))
-    }
-    leader.expect("jsonSyntax", .applyModule, apply([0xEF, 0xBB, 0xBF] + manifest("marked")))
-
-    let accepted = [
-      #""timeout":300000"#, #""timeout":"5m""#, #""config":null"#, #""payloadSchema":null"#,
-      #""config":{"a":300000.0,"b":null,"c":"// no comment, /* nor this */"}"#,
-      #""payloadSchema":{"type":"object"},"indexedLabels":[{"key":"k","pointer":"/a"}]"#,
-    ]
-    for text in accepted.map(module) + ["\r\n\t{ \"name\" : \"spaced\" }\r\n"] {
-      leader.expectAccepted(.applyModule, apply(Bytes(text.utf8)))
-    }
-  }
-
   /// A deploy keeps what an operator has changed, and a module keeps a bounded history.
   static func deployments(_ leader: inout Leader) {
     func release(_ number: UInt8, _ schedule: String = "@daily") -> Bytes {

@@ -2,7 +2,7 @@ import Messages
 import StateMachine
 import Units
 
-/// Editions, and the other fields of jobs and requests that machine version 12 has added.
+/// The defaults of jobs, and fields such as expected versions, listeners and order groups.
 extension Scripts {
   static let editions: [Change<Leader>] = [
     editionChanges, editionsInManifests, expectedVersions, jobListeners, orderGroups,
@@ -29,29 +29,21 @@ extension Scripts {
         ("flow.badInput", { ($0.handler, $0.steps) = ("", [reads]) }),
         ("badFilter", { ($0.event, $0.filter) = ("vm.up", "payload.n <") }),
       ])
-    var old = Job(name: "builds", steps: [make, tidy])
-    leader.expectAccepted(.createJob, CreateJobRequest(job: old))
-    var new = old
-    (new.edition, new.stopOnError, new.mayMove, new.inheritValues) = (2027, false, true, false)
-    (new.strictOutputs, new.repeatOnChange, new.sshHosts) = (false, false, false)
-    (new.cleanupScope, new.steps[0].spread, new.steps[1].undoesAll) = (.needs, true, true)
-    leader.expectAccepted(.updateJob, UpdateJobRequest(job: new))
-
-    // A client that predates editions cannot remove the fields that it does not know.
-    old.description = "updated"
-    leader.expectAccepted(.updateJob, UpdateJobRequest(job: old))
-    old.description = "applied"
-    leader.expectAccepted(.applyJobs, ApplyJobsRequest(jobs: [old]))
+    var job = Job(name: "builds", steps: [make, tidy])
+    (job.stopOnError, job.mayMove, job.sshHosts) = (false, true, false)
+    (job.steps[0].spread, job.steps[1].undoesAll) = (true, true)
+    leader.expectAccepted(.createJob, CreateJobRequest(job: job))
+    job.description = "updated"
+    leader.expectAccepted(.updateJob, UpdateJobRequest(job: job))
+    job.description = "applied"
+    leader.expectAccepted(.applyJobs, ApplyJobsRequest(jobs: [job]))
     leader.check(leader.storedJob("builds").steps.map(\.spread), is: [true, nil])
     leader.rollBack(job: "builds", to: 1)
     leader.check(leader.storedJob("builds").description, is: "")
     leader.check(leader.storedJob("builds").edition, is: 2027)
-    old.edition = 0
-    leader.expectAccepted(.applyJobs, ApplyJobsRequest(jobs: [old]))
-    leader.check(leader.storedJob("builds").edition, is: nil)
 
     leader.worker(on: "h1", boot: "1")
-    leader.job("awaits") { ($0.edition, $0.awaitWork, $0.exactIntegers) = (2027, true, false) }
+    leader.job("awaits") { $0.awaitWork = true }
     leader.enqueue("awaits")
     leader.expectAccepted(.runCommand, RunCommandRequest(command: "false\ntrue", edition: 2027))
     leader.check(leader.runSteps().count, is: 2)
@@ -60,14 +52,14 @@ extension Scripts {
   private static func editionsInManifests(_ leader: inout Leader) {
     let handlers = """
       {"name":"current","command":"true","stopOnError":false,"event":"vm.up","orderGroup":"night"},\
-      {"name":"earlier","command":"true","edition":"none"}
+      {"name":"plain","command":"true"}
       """
     for (edition, rule) in [("2026", "badLaunch.unknownEdition"), ("2027", nil)] {
       let text =
         #"{"name":"m","edition":"\#(edition)","capabilities":{"jobs":{"handlers":[\#(handlers)]}}}"#
       leader.expect(rule, .applyModule, bytes: apply(json(text)).encoded())
     }
-    leader.check(["current", "earlier"].map { leader.storedJob($0).edition }, is: [2027, nil])
+    leader.check(["current", "plain"].map { leader.storedJob($0).edition }, is: [2027, 2027])
     leader.expectAccepted(.publishEvents, events("vm.up", 1))
     leader.check(leader.executions(of: "current").count, is: 1)
     leader.expectAccepted(.disableModule, DisableModuleRequest(module: "m"))

@@ -2,7 +2,7 @@ import Messages
 import StateMachine
 import Units
 
-/// Requests about events that machine versions 11 and 12 apply differently.
+/// Edge cases of events.
 extension Scripts {
   static let eventRules: [Change<Leader>] = [
     reentries, manyListeners, supersededRuns, partialHookIDs, expiredDeadLetters,
@@ -17,7 +17,7 @@ extension Scripts {
     guard let grant = leader.startOne() else { return }
     leader.complete(grant) { $0.events = [EventDraft(name: "page.next")] }
     leader.pass(.minutes(1))
-    leader.check(leader.health(of: "pages").reason == .runsSkipped, at11: false, at12: true)
+    leader.check(leader.health(of: "pages").reason == .runsSkipped, is: true)
     leader.notify()
   }
 
@@ -35,9 +35,9 @@ extension Scripts {
         .applyModule, apply(manifest(name, listeners: part.joined(separator: ","))))
     }
     leader.pass(.minutes(1))
-    leader.check(leader.executions(of: "l18").count, at11: 0, at12: 1)
-    leader.check(leader.health(of: "l17").reason == .runsSkipped, at11: false, at12: true)
-    leader.expect(at11: "tooManyListeners", at12: nil, .publishEvents, events("disk.full", 1))
+    leader.check(leader.executions(of: "l18").count, is: 1)
+    leader.check(leader.health(of: "l17").reason == .runsSkipped, is: true)
+    leader.expect(nil, .publishEvents, bytes: events("disk.full", 1).encoded())
     leader.expect("tooManyListeners", .publishEvents, events("disk.full", 2))
     for name in ["first", "second"] {
       leader.expectAccepted(.disableModule, DisableModuleRequest(module: name))
@@ -53,7 +53,7 @@ extension Scripts {
     guard let grant = leader.startOne() else { return }
     leader.fail(grant)
     leader.expectAccepted(.publishEvents, events("vm.state", 1))
-    leader.runAgain(grant.execution, expecting: leader.isVersion12 ? "superseded" : nil)
+    leader.runAgain(grant.execution, expecting: "superseded")
     leader.work()
   }
 
@@ -68,7 +68,7 @@ extension Scripts {
       leader.expectAccepted(
         .callHook, CallHookRequest(module: "shop", route: "r", payload: payload))
     }
-    leader.check(leader.executions(of: "ships").count, at11: 1, at12: 2)
+    leader.check(leader.executions(of: "ships").count, is: 2)
   }
 
   private static func expiredDeadLetters(_ leader: inout Leader) {
@@ -80,7 +80,7 @@ extension Scripts {
     leader.review()
     leader.pass(.hours(24 * 100))
     leader.clean()
-    leader.check(leader.consumer("c").expiredDeadLetters, at11: 0, at12: 2)
+    leader.check(leader.consumer("c").expiredDeadLetters, is: 2)
     leader.review()
     leader.run(try? OperationSpec(.discardEvents, consumer: "c", Selection(filter: "reason:*")))
     leader.check(leader.consumer("c").expiredDeadLetters, is: 0)

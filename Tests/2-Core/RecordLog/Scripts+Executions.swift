@@ -182,7 +182,7 @@ extension Scripts {
     // Retention deletes what is old enough, but keeps dead letters.
     for duration: TimeSpan in [.hours(24 * 8), .hours(24 * 31)] {
       leader.tick(after: duration)
-      leader.retain()
+      leader.clean()
     }
   }
 }

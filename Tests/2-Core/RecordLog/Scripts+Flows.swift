@@ -10,9 +10,14 @@ extension Scripts {
     _ leader: inout Leader, _ name: String, _ steps: [FlowStep],
     _ change: (inout Job) -> Void = { _ in }
   ) {
-    leader.job(name) {
-      ($0.handler, $0.retry, $0.steps) = ("", nil, steps)
-      change(&$0)
+    // Version 13 rejects a cleanup step that does not say what it undoes.
+    let isVersion13 = leader.machine.version.follows(.oneSetOfDefaults)
+    leader.job(name) { job in
+      (job.handler, job.retry, job.steps) = ("", nil, steps)
+      change(&job)
+      for index in job.steps.indices where isVersion13 && job.steps[index].lacksUndoes {
+        job.steps[index].undoesAll = true
+      }
     }
   }
 

@@ -2,7 +2,7 @@ import Messages
 import StateMachine
 import Units
 
-/// Requests about hosts and fleet runs that machine versions 11 and 12 apply differently.
+/// Edge cases of hosts and fleet runs.
 extension Scripts {
   static let hostRules: [Change<Leader>] = [
     omittedHosts, requeueByHost, forgottenHosts, yieldingFleetRuns, oneMachine, testsForWork,
@@ -30,7 +30,7 @@ extension Scripts {
     let id = leader.enqueue("web")
     leader.finishRuns()
     leader.check(
-      leader.execution(id).omittedHosts.map(\.reason), at11: [], at12: [.absent, .unsuitable])
+      leader.execution(id).omittedHosts.map(\.reason), is: [.absent, .unsuitable])
 
     var request = RunCommandRequest(
       command: "id", placement: Placement(required: "rack = web"), target: Target(mode: .all))
@@ -38,9 +38,9 @@ extension Scripts {
     leader.finishRuns()
     leader.pass(.minutes(1))
     let command = Leader.id((try? Execution(decoding: answer))?.id)
-    leader.check(leader.state(of: command), at11: .completed, at12: .failed)
+    leader.check(leader.state(of: command), is: .failed)
     request.user = "root"
-    leader.expect(at11: nil, at12: "host.userNotAllowed", .runCommand, request)
+    leader.expect("host.userNotAllowed", .runCommand, request)
   }
 
   private static func requeueByHost(_ leader: inout Leader) {
@@ -48,7 +48,7 @@ extension Scripts {
     leader.enqueue("app")
     leader.finishRuns { $0.worker != "app3" }
     leader.proceed(leader.start(.requeue) { $0.filter = "job = app AND host = app1" })
-    leader.check(leader.runSteps().map(\.worker), at11: [], at12: ["app1"])
+    leader.check(leader.runSteps().map(\.worker), is: ["app1"])
   }
 
   private static func forgottenHosts(_ leader: inout Leader) {
@@ -57,7 +57,7 @@ extension Scripts {
     leader.finishRuns()
     leader.expectAccepted(.forgetHost, ForgetHostRequest(host: "old3"))
     leader.pass(.minutes(1))
-    leader.check(leader.execution(id).endTime != nil, at11: false, at12: true)
+    leader.check(leader.execution(id).endTime != nil, is: true)
   }
 
   private static func yieldingFleetRuns(_ leader: inout Leader) {
@@ -67,7 +67,7 @@ extension Scripts {
     let id = leader.machine.schedule(schedule)?.lastExecution ?? .none
     leader.finishRuns()
     for _ in 0..<5 { leader.pass(.seconds(11)) }
-    leader.check(leader.execution(id).endTime != nil, at11: false, at12: true)
+    leader.check(leader.execution(id).endTime != nil, is: true)
   }
 
   private static func oneMachine(_ leader: inout Leader) {
@@ -81,7 +81,7 @@ extension Scripts {
     leader.command("aliased", on: "host = db-alias")
     leader.expectAccepted(.drainHost, DrainHostRequest(host: "db"))
     leader.enqueue("aliased")
-    leader.check(leader.runSteps().count, at11: 1, at12: 0)
+    leader.check(leader.runSteps().count, is: 0)
     leader.expectAccepted(.resumeHost, ResumeHostRequest(host: "db"))
     leader.passHostTests()
     leader.finishRuns()
@@ -90,8 +90,8 @@ extension Scripts {
     leader.worker(on: "db", boot: "1") { $0.labels = [] }
     leader.command("labelled", on: "rack = far AND host = db")
     leader.enqueue("labelled")
-    leader.check(leader.runSteps().map(\.worker), at11: [], at12: ["db"])
-    leader.expect(at11: "host.hasOwnWorker", at12: nil, .addHost, sshHost("gate"))
+    leader.check(leader.runSteps().map(\.worker), is: ["db"])
+    leader.expect(nil, .addHost, bytes: sshHost("gate").encoded())
   }
 
   private static func testsForWork(_ leader: inout Leader) {
@@ -106,7 +106,7 @@ extension Scripts {
     leader.command("wakes", on: "host = asleep")
     leader.enqueue("wakes")
     leader.pass(.seconds(11))
-    leader.check(leader.passHostTests(), at11: 0, at12: 1)
+    leader.check(leader.passHostTests(), is: 1)
     leader.finishRuns()
   }
 
@@ -123,7 +123,7 @@ extension Scripts {
     leader.enqueue("painted")
     leader.startReady()
     (request.labels, request.replace) = ([Label("color", "green")], true)
-    leader.expect(at11: nil, at12: "host.labelsInUse", .addHost, request)
+    leader.expect("host.labelsInUse", .addHost, request)
     leader.finishRuns()
     leader.expectAccepted(.addHost, request)
   }

@@ -33,7 +33,11 @@ extension Scripts {
       var request = valid
       change(&request)
       // A pruned job with a live execution is kept, and the next apply restores it.
-      if index == 8 { leader.enqueue("unit") }
+      if index == 8 {
+        leader.enqueue("unit")
+        leader.expect("jobHasLiveExecutions", .applyJobs, request)
+        request.orphan = true
+      }
       leader.expectAccepted(.applyJobs, request)
     }
     leader.work()

@@ -68,8 +68,7 @@ extension Scripts {
     for change in badJobs + unsupportedJobs {
       var job = Job(name: "a", handler: "h")
       change(&job)
-      // Version 6 brought payload schemas.
-      if !job.payloadSchema.isEmpty, leader.machine.version >= 6 { continue }
+      if !job.payloadSchema.isEmpty { continue }
       leader.expectRefused(.createJob, CreateJobRequest(job: job))
     }
     for change in unsupportedJobs { change(&all) }
@@ -151,7 +150,7 @@ extension Scripts {
       leader.complete(running[1])
     }
     leader.tick(after: .minutes(5))
-    if !leader.isVersion2 { leader.finishSteps() }
+    leader.finishSteps()
     leader.job("swept")
     leader.expectAccepted(.deleteJob, DeleteJobRequest(job: "swept"))
     leader.expectAccepted(
@@ -167,12 +166,6 @@ extension Scripts {
     leader.expectRefused(.applyJobs, ApplyJobsRequest(jobs: some + [Job(name: "set-c")]))
     leader.expectRefused(
       .applyJobs, ApplyJobsRequest(jobs: [Job(name: "c", module: "unknown", handler: "h")]))
-    if leader.isVersion2 {
-      // Each job may create so many records that one entry has no room for all of these jobs.
-      leader.expectRefused(
-        .applyJobs,
-        ApplyJobsRequest(jobs: (0..<490).map { Job(name: "n\($0)", handler: "h") }))
-    }
     leader.expectAccepted(
       .applyJobs, ApplyJobsRequest(jobs: some, owner: "finance", validateOnly: true))
     leader.expectAccepted(.applyJobs, ApplyJobsRequest(jobs: some, prune: true, owner: "finance"))

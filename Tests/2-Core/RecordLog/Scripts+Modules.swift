@@ -60,11 +60,7 @@ extension Scripts {
     ]
     wrong += listeners.map { manifest("m", listeners: $0) }
     wrong += ["{}", #"{"event":"a."}"#].map { manifest("m", emitters: $0) }
-    guard !leader.isVersion2 else {
-      for manifest in wrong { leader.expectRefused(.applyModule, apply(manifest)) }
-      return
-    }
-    // Later versions accept three of them.
+    // Three of them are valid.
     let accepted = wrong.count { !leader.send(.applyModule, apply($0)).isRefusal }
     leader.check(accepted == 3)
     leader.expectAccepted(.disableModule, DisableModuleRequest(module: "m"))
@@ -186,12 +182,7 @@ extension Scripts {
           .joined(separator: ","))
     }
     leader.expectAccepted(.applyModule, apply(many("a")))
-    if leader.isVersion2 {
-      leader.expectRefused(.applyModule, apply(many("b")))
-    } else {
-      // Later versions reserve records only for listeners that exist.
-      leader.expectAccepted(.applyModule, apply(many("b")))
-    }
+    leader.expectAccepted(.applyModule, apply(many("b")))
     leader.expectAccepted(.disableModule, DisableModuleRequest(module: "many"))
   }
 

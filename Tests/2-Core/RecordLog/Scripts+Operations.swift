@@ -4,47 +4,6 @@ import Units
 
 /// Work over several entries: large batches, operations and the removal of schedules.
 extension Scripts {
-  static func batches(_ leader: inout Leader) {
-    leader.job("b")
-    let cause = leader.enqueue("b") { $0.dedupKey = "held" }
-    let plain = EnqueueRequest(job: "b")
-    var full = EnqueueRequest(job: "b", payload: bytes(5_000), contentType: "text/plain")
-    (full.queue, full.priority, full.dedupKey) = ("batch", 2, "own")
-    full.labels = [Label("a", "b")]
-    full.causation = cause.text
-    full.startByTime = leader.clock + .hours(1)
-    var held = EnqueueRequest(job: "b", dedupKey: "held")
-    let later = EnqueueRequest(job: "b", notBeforeTime: leader.clock + .seconds(5))
-    leader.enqueueBatch([full, full, held, later, EnqueueRequest(job: "b", delay: .seconds(5))])
-    held.deduplication = Deduplication(conflict: .refuse)
-    leader.enqueueBatch([plain, held], expecting: "duplicateExecution")
-    leader.enqueueBatch([plain, EnqueueRequest(job: "nobody")], expecting: "notFound")
-    leader.enqueueBatch(
-      [EnqueueRequest(job: "b", payload: bytes(1 << 20 | 1))], expecting: "tooLarge")
-    leader.expectAccepted(
-      .updateQueue, UpdateQueueRequest(queue: Queue(name: "two", depthLimit: 2)))
-    leader.enqueueBatch(
-      Array(repeating: EnqueueRequest(job: "b", queue: "two"), count: 3), expecting: "queueFull")
-
-    // A large batch holds its keys before their executions exist, and a repeat waits for it.
-    let last = EnqueueRequest(job: "b", dedupKey: "last")
-    let body = Leader.items(Array(repeating: plain, count: 1_200) + [last, last])
-    let large = Leader.command(.enqueueItems, body, key: "large")
-    leader.apply([large])
-    leader.apply([large, Leader.command(.enqueue, last.encoded())])
-    leader.check(leader.machine.mayTakeSmallStep)
-    leader.finishSteps()
-    // The deletion of a job first creates the rest of its batch.
-    leader.enqueueBatch(Array(repeating: plain, count: 1_001))
-    let schedules = (0..<120).map { Schedule(name: "s\($0)", job: "b", timing: .cron("@daily")) }
-    leader.apply(
-      schedules.map {
-        Leader.command(.createSchedule, CreateScheduleRequest(schedule: $0).encoded())
-      })
-    leader.expectAccepted(.deleteJob, DeleteJobRequest(job: "b", liveExecutions: .cancel))
-    leader.finishSteps()
-  }
-
   static func operations(_ leader: inout Leader) {
     leader.job("op") {
       $0.queue = "op"

@@ -2,7 +2,7 @@ import Messages
 import StateMachine
 import Units
 
-/// Requests about alerts, recovery and access that machine versions 11 and 12 apply differently.
+/// Edge cases of alerts, recovery and access.
 extension Scripts {
   static let oversightRules: [Change<Leader>] = [
     causesInAlerts, recoveredBuckets, roles, providerTimes, maskedDefinitions, delegatedHandlers,
@@ -16,10 +16,10 @@ extension Scripts {
     }
     guard let grant = leader.begin("lost", on: session) else { return }
     leader.fail(grant, .lost) { ($0.error, $0.reason) = ("", "SUPERVISOR") }
-    leader.check(leader.notifications.isEmpty, at11: false, at12: true)
+    leader.check(leader.notifications.isEmpty, is: true)
     leader.pass(.minutes(1))
     leader.notify()
-    leader.check(leader.notifications.map(\.error), at11: [""], at12: ["SUPERVISOR"])
+    leader.check(leader.notifications.map(\.error), is: ["SUPERVISOR"])
 
     for name in ["stopped", "imported"] {
       leader.command(name) {
@@ -32,7 +32,7 @@ extension Scripts {
       leader.judge(name) { ($0.stop, $0.isStopOverdue) = (stop, true) }
       leader.pass(.minutes(3))
       leader.notify()
-      leader.check(leader.health(of: name).cause, at11: "", at12: "ann: migration")
+      leader.check(leader.health(of: name).cause, is: "ann: migration")
     }
   }
 
@@ -46,7 +46,7 @@ extension Scripts {
       .quorumLoss, from: ClusterID(high: 4, low: 5), index: LogIndex(77), term: Term(3),
       member: member, done: leader.clock, note: "", holds: false)
     leader.propose(.recover, command.encoded())
-    leader.check(leader.settings.logBucket?.deleteInherited, at11: false, at12: true)
+    leader.check(leader.settings.logBucket?.deleteInherited, is: true)
   }
 
   private static func providerTimes(_ leader: inout Leader) {
@@ -56,7 +56,7 @@ extension Scripts {
       issuer: issuer, issuerVersion: 1, displayName: "joe@example.org", groups: ["group:sso/ops"],
       secretHash: secret("joe"))
     command.issued = leader.clock - .minutes(5)
-    if leader.isVersion12 { command.fetched = leader.clock }
+    command.fetched = leader.clock
     leader.principal = "user:sso/joe"
     leader.expect(nil, .exchangeToken, bytes: command.encoded())
     leader.principal = "ann"
@@ -65,10 +65,10 @@ extension Scripts {
         .setLockOut, SetLockOutRequest(principal: "user:sso/joe", locked: isLocked))
     }
     leader.expect(
-      at11: "notFound", at12: nil, .setLockOut,
-      SetLockOutRequest(principal: "address:eve@example.org", locked: true))
+      nil, .setLockOut,
+      bytes: SetLockOutRequest(principal: "address:eve@example.org", locked: true).encoded())
     let outcome = exchange(&leader, issuer: issuer, user: "eve@example.org", "eve")
-    leader.check(outcome.isRefusal, at11: false, at12: true)
+    leader.check(outcome.isRefusal, is: true)
 
     let admins = Binding(principal: "group:sso/admins", role: .admin)
     leader.expectAccepted(.createBinding, CreateBindingRequest(binding: admins))
@@ -77,9 +77,9 @@ extension Scripts {
     var request = CreateTokenRequest(
       token: Token(principal: "joined"), secretHash: secret("joined"))
     request.binding = Binding(principal: "joined", role: .worker)
-    leader.expect(at11: "signIn.lastingToken", at12: nil, .createToken, request)
+    leader.expect(nil, .createToken, bytes: request.encoded())
     leader.expect(
-      at11: nil, at12: "signIn.lastingToken", .createBinding,
+      "signIn.lastingToken", .createBinding,
       CreateBindingRequest(binding: Binding(principal: "joined", role: .admin)))
     leader.principal = "ann"
     leader.expectAccepted(.revokeToken, RevokeTokenRequest(principal: "user:sso/root"))
@@ -109,7 +109,7 @@ extension Scripts {
       guard let grant = leader.begin("delegated", on: session) else { return }
       refusals.append(leader.fail(grant, .failed, change).isRefusal)
     }
-    leader.check(refusals[0], at11: false, at12: true)
-    leader.check(leader.holdScopes, at11: [.queue], at12: [.job])
+    leader.check(refusals[0], is: true)
+    leader.check(leader.holdScopes, is: [.job])
   }
 }

@@ -3,12 +3,6 @@ import StateMachine
 import Units
 
 extension Scripts {
-  /// A few jobs, schedules and workers, with random operations in any order.
-  static func random(_ leader: inout Leader, seed: UInt64, steps: Int) {
-    var random = SeededGenerator(seed: seed)
-    for _ in 0..<steps { step(&leader, &random) }
-  }
-
   static func pick<Item>(_ items: [Item], _ random: inout SeededGenerator) -> Item? {
     items.isEmpty ? nil : items[Int(random.below(UInt64(items.count)))]
   }
@@ -112,11 +106,11 @@ extension Scripts {
 }
 
 extension Scripts {
-  /// Random work that also uses what the machine version in force has added since version 2.
+  /// A few jobs, schedules and workers, with random operations in any order.
   static func mixedRandom(_ leader: inout Leader, seed: UInt64, steps: Int) {
     var random = SeededGenerator(seed: seed)
     for _ in 0..<steps {
-      if leader.machine.version >= .v6, random.below(5) == 0 {
+      if random.below(5) == 0 {
         laterStep(&leader, &random)
       } else {
         step(&leader, &random)
@@ -136,7 +130,7 @@ extension Scripts {
     case 4:
       guard let schedule else { return }
       leader.send(.skipDueTimes, SkipDueTimesRequest(schedule: schedule.id.text, count: 1))
-    case 5 where leader.machine.version >= .v7:
+    case 5:
       let scope = pick([FreezeRequest.Scope.schedules, .queues, .everything], &random) ?? .queues
       let until = leader.clock + .seconds(Int64(1 + random.below(30)))
       leader.send(.freeze, FreezeRequest(scope: scope, untilTime: until))

@@ -2,7 +2,7 @@ import Messages
 import StateMachine
 import Units
 
-/// Random logs that add the features of machine version 11 to those of earlier versions.
+/// Random work of operators, such as drains, silences and renames.
 extension Scripts {
   static let featuresOfVersion11: [Change<Job>] = [
     { ($0.handler, $0.steps) = ("", conditionalSteps) },
@@ -10,29 +10,6 @@ extension Scripts {
     { ($0.handler, $0.command, $0.placement) = ("", "true", Placement(required: "rack = far")) },
     { $0.notify = NotifyPolicy(to: ["all"], afterFailures: 2) },
   ]
-
-  /// A log that begins under version 10 is raised to version 11 halfway.
-  static func operatorRandom(_ leader: inout Leader, seed: UInt64, steps: Int) {
-    var mix = FeatureMix(random: SeededGenerator(seed: seed))
-    mix.features += runFeatures + featuresOfVersion10 + featuresOfVersion10
-    prepare(&mix, &leader)
-    let channel = NoticeChannel(name: "all", url: "https://example.org", allJobs: true)
-    leader.expectAccepted(.createNoticeChannel, CreateNoticeChannelRequest(channel: channel))
-    let raise = leader.machine.version >= .v11 ? 0 : steps / 2
-    for step in 0..<steps {
-      if step == raise {
-        leader.raiseVersion(to: 11)
-        mix.features += featuresOfVersion11 + featuresOfVersion11
-      }
-      switch mix.random.below(8) {
-      case 0, 1: mix.runStep(&leader)
-      case 2 where step >= raise: mix.operatorStep(&leader)
-      default: mix.step(&leader)
-      }
-    }
-    leader.pass(.hours(24 * 100))
-    leader.clean()
-  }
 }
 
 extension Scripts.FeatureMix {

@@ -22,31 +22,12 @@ extension Scripts {
     { $0.target = Target(mode: .all, waitForHost: .seconds(9), wavePercent: 50, canary: 1) },
     { $0.notify = NotifyPolicy(to: ["all"], on: [.output], remindEvery: .hours(1)) },
   ]
-
-  /// A log that begins under version 9 is raised to version 10 after two thirds of its steps.
-  static func runRandom(_ leader: inout Leader, seed: UInt64, steps: Int) {
-    var mix = FeatureMix(random: SeededGenerator(seed: seed))
-    mix.features += runFeatures
-    prepare(&mix, &leader)
-    let channel = NoticeChannel(name: "all", url: "https://example.org", allJobs: true)
-    leader.expectAccepted(.createNoticeChannel, CreateNoticeChannelRequest(channel: channel))
-    let raise = leader.machine.version >= .v10 ? 0 : steps * 2 / 3
-    for step in 0..<steps {
-      if step == raise {
-        leader.raiseVersion(to: 10)
-        mix.features += featuresOfVersion10 + featuresOfVersion10
-      }
-      if mix.isOne(in: 4) { mix.runStep(&leader) } else { mix.step(&leader) }
-    }
-    leader.pass(.hours(24 * 100))
-    leader.clean()
-  }
 }
 
 extension Scripts.FeatureMix {
   mutating func runStep(_ leader: inout Leader) {
     let grant = pick(leader.running)
-    switch random.below(leader.machine.version >= .v10 ? 13 : 8) {
+    switch random.below(13) {
     case 0: leader.pass(.seconds(40))
     case 1: if let grant { leader.log(grant) }
     case 2:

@@ -20,9 +20,12 @@ extension Scripts {
     { $0.timeouts = Timeouts(attempt: .seconds(30), maxOverrun: .minutes(1)) },
   ]
 
-  /// A log that begins under version 11 is raised to version 12 halfway. A log with access control also
-  /// has a team.
-  static func teamRandom(_ leader: inout Leader, seed: UInt64, steps: Int) {
+  /// A log with access control also has a team.
+  ///
+  /// - Parameter version: the machine version to which the log is raised halfway.
+  static func teamRandom(
+    _ leader: inout Leader, seed: UInt64, steps: Int, raisingTo version: UInt32? = nil
+  ) {
     var mix = FeatureMix(random: SeededGenerator(seed: seed))
     mix.features += runFeatures + featuresOfVersion10 + featuresOfVersion11
     prepare(&mix, &leader)
@@ -33,20 +36,19 @@ extension Scripts {
     }
     let channel = NoticeChannel(name: "all", url: "https://example.org", allJobs: true)
     leader.expectAccepted(.createNoticeChannel, CreateNoticeChannelRequest(channel: channel))
-    let raise = leader.isVersion12 ? 0 : steps / 2
+    mix.features += featuresOfVersion12 + featuresOfVersion12
     for step in 0..<steps {
-      if step == raise {
-        leader.raiseVersion(to: 12)
-        mix.features += featuresOfVersion12 + featuresOfVersion12
+      if step == (version == nil ? 0 : steps / 2) {
+        leader.raiseVersion(to: version ?? leader.machine.version)
       }
       switch mix.random.below(9) {
       case 0, 1: mix.runStep(&leader)
       case 2: mix.operatorStep(&leader)
-      case 3 where step >= raise: mix.teamStep(&leader)
+      case 3: mix.teamStep(&leader)
       default: mix.step(&leader)
       }
     }
-    let accepted = leader.recording.coverage.versions[12]?.accepted ?? [:]
+    let accepted = leader.recording.coverage.versions[leader.machine.version]?.accepted ?? [:]
     leader.check(
       [.grant, .complete, .reportRun, .decideAlerts].filter { accepted[$0] == nil }, is: [])
     leader.pass(.hours(24 * 100))

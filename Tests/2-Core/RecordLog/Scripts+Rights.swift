@@ -144,10 +144,9 @@ extension Scripts {
     }
     leader.send(
       .drainWorker, DrainWorkerRequest(worker: leader.machine.allSessions.last?.id.text ?? ""))
-
   }
 
-  /// Requests whose required rights depend on the work that they cause. Also sent under version 10.
+  /// Requests whose required rights depend on the work that they cause.
   static func causedWork(_ leader: inout Leader) {
     leader.worker(on: "h4", boot: "1")
     let schema = json(#"{"properties":{"k":{"type":"string","default":"v","x-variable":true}}}"#)

@@ -2,8 +2,7 @@ import Messages
 import StateMachine
 import Units
 
-/// Runs of every shape, which end in every way. A run that began before machine version 11 keeps the
-/// earlier rules (`FlowRules.upToVersion10`), so each ending is recorded for both kinds.
+/// Runs of every shape, which end in every way.
 extension Scripts {
   enum RunEnding: String, CaseIterable {
     case success, failure, cancellation, timeout, deletion
@@ -15,7 +14,7 @@ extension Scripts {
   private static let cleanupSteps: Set = ["undo", "tidy", "remove", "last", "unlock"]
 
   /// Starts the runs, raises the version if necessary, ends the runs, and requeues them.
-  static func runs(_ leader: inout Leader, _ ending: RunEnding, at version: UInt32 = 11) {
+  static func runs(_ leader: inout Leader, _ ending: RunEnding, at version: UInt32) {
     runJobs(&leader)
     var ids = [.success, .failure].contains(ending) ? requeuedRuns(&leader) : []
     ids += startRuns(&leader, ending)
@@ -118,7 +117,7 @@ extension Scripts {
     }
     let steps = """
       [{"name":"make","command":"make"},{"name":"check","needs":["make"],"command":"check"},\
-      {"name":"tidy","command":"tidy","when":"always"}]
+      {"name":"tidy","command":"tidy","when":"always","undoes":"all"}]
       """
     leader.expectAccepted(
       .applyModule, apply(manifest("runs", handlers: #"{"name":"declared","steps":\#(steps)}"#)))

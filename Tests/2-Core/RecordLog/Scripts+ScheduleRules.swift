@@ -2,7 +2,7 @@ import Messages
 import StateMachine
 import Units
 
-/// Requests about scheduled runs that machine versions 11 and 12 apply differently.
+/// Edge cases of scheduled runs.
 extension Scripts {
   static let scheduleRules: [Change<Leader>] = [
     backfillReports, scheduledTimes, overtakenRuns, skipsBehindRuns, skipsWithoutWorker,
@@ -37,11 +37,10 @@ extension Scripts {
       return id
     }
     let id = backfill()
-    leader.check(leader.operation(id).failed, at11: 0, at12: 1)
-    leader.check(leader.health(of: "fill").reason == .lastRunFailed, at11: false, at12: true)
+    leader.check(leader.operation(id).failed, is: 1)
+    leader.check(leader.health(of: "fill").reason == .lastRunFailed, is: true)
     leader.runAgain(Leader.id(leader.executions(of: "fill").first { $0.state == .failed }?.id))
     leader.work()
-    guard leader.isVersion12 else { return }
     leader.check(leader.operation(id).failedRuns.map(\.completedAs.isEmpty), is: [false])
     range.stopsOnFailure = true
     let stopped = backfill()
@@ -62,7 +61,7 @@ extension Scripts {
     }
     leader.work(failing: ["follows"])
     let caused = leader.executions(of: "loads") + leader.executions(of: "follows")
-    leader.check(caused.count { $0.due?.dueTime != nil }, at11: 0, at12: 3)
+    leader.check(caused.count { $0.due?.dueTime != nil }, is: 3)
     leader.runAgain(Leader.id(caused.last?.id))
     leader.work()
   }
@@ -82,7 +81,7 @@ extension Scripts {
     }
     leader.worker(on: "h1")
     leader.work()
-    leader.check(leader.executions(of: "late").count, at11: 2, at12: 3)
+    leader.check(leader.executions(of: "late").count, is: 3)
   }
 
   private static func skipsBehindRuns(_ leader: inout Leader) {
@@ -96,9 +95,9 @@ extension Scripts {
       }
       leader.notify()
     }
-    leader.check(leader.health(of: "allowed").reason == .runsSkipped, at11: true, at12: false)
+    leader.check(leader.health(of: "allowed").reason == .runsSkipped, is: false)
     leader.check(leader.health(of: "hangs").reason, is: .runsSkipped)
-    leader.check(leader.health(of: "hangs").subject, at11: "", at12: "s")
+    leader.check(leader.health(of: "hangs").subject, is: "s")
   }
 
   private static func skipsWithoutWorker(_ leader: inout Leader) {
@@ -107,7 +106,7 @@ extension Scripts {
     for _ in 0..<7 { leader.fire(id) }
     leader.worker(on: "h1")
     leader.work()
-    leader.check(leader.health(of: "unserved").reason == .runsSkipped, at11: true, at12: false)
+    leader.check(leader.health(of: "unserved").reason == .runsSkipped, is: false)
     leader.notify()
   }
 
@@ -120,7 +119,7 @@ extension Scripts {
     leader.expectAccepted(.drainHost, DrainHostRequest(host: "serviced"))
     for _ in 0..<7 { leader.fire(id) }
     leader.expectAccepted(.resumeHost, ResumeHostRequest(host: "serviced"))
-    leader.check(leader.health(of: "held").state == .healthy, at11: false, at12: true)
+    leader.check(leader.health(of: "held").state == .healthy, is: true)
     leader.work()
   }
 
@@ -136,10 +135,10 @@ extension Scripts {
           leader.work(failing: [name])
         }
       }
-      leader.check(leader.executions(of: name).count(where: \.deadLetter), at11: 1, at12: kept)
+      leader.check(leader.executions(of: name).count(where: \.deadLetter), is: kept)
     }
     leader.proceed(leader.start(.discard) { $0.filter = "job = syncs" })
-    leader.check(leader.executions(of: "syncs").count(where: \.dismissed), at11: 0, at12: 2)
+    leader.check(leader.executions(of: "syncs").count(where: \.dismissed), is: 2)
     leader.proceed(leader.start(.requeue) { $0.filter = "job = syncs" })
     leader.work()
   }
@@ -153,7 +152,7 @@ extension Scripts {
     leader.proceed(leader.start(.requeue) { $0.filter = "job = repaired" })
     for _ in 0..<2 { leader.fire(id) }
     for _ in 0..<3 { leader.work() }
-    leader.check(leader.executions(of: "repaired").count, at11: 2, at12: 4)
+    leader.check(leader.executions(of: "repaired").count, is: 4)
   }
 
   private static func strayValues(_ leader: inout Leader) {
@@ -161,6 +160,6 @@ extension Scripts {
     everyMinute(&leader, "stray") { $0.payload = json(#"{"k":"misspelled"}"#) }
     leader.edit("stray", "description") { $0.description = "edited" }
     let warnings = leader.storedJob("stray").warningDetails
-    leader.check(warnings.contains { $0.code == .fieldWithoutEffect }, at11: false, at12: true)
+    leader.check(warnings.contains { $0.code == .fieldWithoutEffect }, is: true)
   }
 }

@@ -2,7 +2,7 @@ import Messages
 import StateMachine
 import Units
 
-/// Requests of workers that machine versions 11 and 12 apply differently.
+/// Edge cases of workers.
 extension Scripts {
   static let workerRules: [Change<Leader>] = [
     interruptedLaunchers, overruns, unreceivedPolls, leavingWorkers, ephemeralHosts,
@@ -12,14 +12,11 @@ extension Scripts {
 
   private static func interruptedLaunchers(_ leader: inout Leader) {
     let session = leader.worker(on: "h1", boot: "1")
-    var jobs: [((inout Job) -> Void, Execution.State)] = [
+    let jobs: [((inout Job) -> Void, Execution.State)] = [
       ({ _ in }, .failed), ({ $0.retry?.onLost = .repeat }, .completed),
       ({ $0.retry = RetryPolicy(retries: 1, finalExitCodes: [137]) }, .failed),
+      ({ $0.retry = RetryPolicy(retries: 1) }, .completed),
     ]
-    if leader.isVersion12 {
-      jobs.append(({ $0.edition = 2027 }, .completed))
-      jobs.append(({ ($0.edition, $0.interruptionUsesRetry) = (2027, true) }, .failed))
-    }
     for (index, (change, state)) in jobs.enumerated() {
       leader.command("boxed\(index)") {
         $0.launcher = "box"
@@ -29,7 +26,7 @@ extension Scripts {
       leader.fail(grant, .lost) { ($0.reason, $0.exitCode) = ("INTERRUPTED", 137) }
       leader.pass(.minutes(1))
       leader.work()
-      leader.check(leader.state(of: grant.execution), at11: .completed, at12: state)
+      leader.check(leader.state(of: grant.execution), is: state)
     }
   }
 
@@ -39,7 +36,7 @@ extension Scripts {
       ($0.timeouts, $0.retry) = (Timeouts(attempt: .minutes(1)), RetryPolicy(retries: 0))
       $0.notify = NotifyPolicy(to: ["a@example.org"])
     }
-    for limit in leader.isVersion12 ? [nil, TimeSpan.minutes(2), .zero] : [nil] {
+    for limit in [nil, TimeSpan.minutes(2), .zero] {
       guard
         let grant = leader.begin(
           "slow", on: session, { $0.timeouts = limit.map { Timeouts(maxOverrun: $0) } })
@@ -50,8 +47,7 @@ extension Scripts {
       leader.notify()
       leader.complete(grant)
       leader.check(
-        leader.state(of: grant.execution), at11: .timeout,
-        at12: limit == nil ? .completed : .timeout)
+        leader.state(of: grant.execution), is: limit == nil ? .completed : .timeout)
     }
   }
 
@@ -64,7 +60,7 @@ extension Scripts {
     leader.expectAccepted(
       .closeSession, CloseSessionRequest(session: session.text, lastGrant: grants[0].number))
     let reasons = grants.map { leader.execution($0.execution).attempts.first?.reason }
-    leader.check(reasons, at11: ["", ""], at12: ["", "NOT_STARTED"])
+    leader.check(reasons, is: ["", "NOT_STARTED"])
   }
 
   private static let provisioning = [
@@ -83,7 +79,7 @@ extension Scripts {
     capabilities.features += leader.workerFeatures + [WorkerFeature.leaving]
     capabilities.bootId = "1"
     leader.expectAccepted(.setCapabilities, capabilities, session: session)
-    leader.check(leader.offer(leader.enqueue("new"), to: session) != nil, at11: true, at12: false)
+    leader.check(leader.offer(leader.enqueue("new"), to: session) != nil, is: false)
     leader.finishRuns()
     leader.check(leader.state(of: id), is: .completed)
   }
@@ -102,7 +98,7 @@ extension Scripts {
     leader.worker(on: "node", rack: "pods", boot: "1")
     let id = leader.enqueue("all")
     leader.finishRuns()
-    leader.check(leader.state(of: id) == .completed, at11: false, at12: true)
+    leader.check(leader.state(of: id) == .completed, is: true)
     for _ in 0..<2 {
       leader.pass(.minutes(6))
       leader.finishRuns()
@@ -118,7 +114,7 @@ extension Scripts {
     leader.check(leader.offer(leader.enqueue("local"), to: session) == nil)
     flow(&leader, "launched", provisioning) { $0.launcher = "box" }
     leader.enqueue("launched")
-    leader.check(leader.runSteps().count, at11: 0, at12: 3)
+    leader.check(leader.runSteps().count, is: 3)
   }
 
   private static func libraryDeploys(_ leader: inout Leader) {
@@ -131,13 +127,11 @@ extension Scripts {
     (job.handler, job.timeouts) = ("send", Timeouts(attempt: .hours(1)))
     leader.expectAccepted(.applyJobs, deploy([job]))
     let session = leader.session("shop")
-    leader.check(leader.offer(ids[0], to: session)?.handler, at11: "remind", at12: "send")
+    leader.check(leader.offer(ids[0], to: session)?.handler, is: "send")
     var request = deploy([Job(name: "other", handler: "run")])
-    if leader.isVersion12 {
-      request.jobs[0].edition = 2027
-      leader.expect("jobHasLiveExecutions", .applyJobs, request)
-      request.orphan = true
-    }
+    request.jobs[0].edition = 2027
+    leader.expect("jobHasLiveExecutions", .applyJobs, request)
+    request.orphan = true
     leader.expectAccepted(.applyJobs, request)
     leader.drain()
     leader.check(leader.state(of: ids[1]), is: .completed)

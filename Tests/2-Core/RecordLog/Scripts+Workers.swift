@@ -293,9 +293,6 @@ extension Scripts {
     }
     expectRefused { $0.events = Array(repeating: EventDraft(), count: 1_001) }
     expectRefused { $0.enqueues = Array(repeating: EnqueueRequest(), count: 1_001) }
-    if leader.machine.version < .v9 {
-      expectRefused { $0.enqueues = [EnqueueRequest(job: "told", priority: 1)] }
-    }
     expectRefused { $0.enqueues = [EnqueueRequest(job: "nobody")] }
     expectRefused { $0.enqueues = [EnqueueRequest(job: "told", payload: bytes(1 << 20 | 1))] }
     leader.job("leaving")
@@ -310,17 +307,13 @@ extension Scripts {
 
   private static func failures(_ leader: inout Leader, _ grant: Grant) {
     let bad: [(inout Fail) -> Void] = [
-      { $0.token = 0 }, { $0.execution = "" }, { $0.result = [1] },
-      { $0.events = [EventDraft(name: "a")] }, { $0.outcome = .completed },
+      { $0.token = 0 }, { $0.execution = "" }, { $0.outcome = .completed },
       { $0.outcome = .unrecognized(99) }, { $0.next = .retryAfter(.hours(24 * 32)) },
       { $0.next = .snooze(.seconds(-1)) }, { $0.next = .hold(Hold()) },
     ]
     for change in bad {
       var report = Fail(execution: grant.execution.text, token: grant.token.rawValue, error: "no")
       change(&report)
-      // From version 9 on, a failure may have a result and events. It would end the attempt here.
-      let hasOutput = !report.result.isEmpty || !report.events.isEmpty
-      if hasOutput, leader.machine.version >= .v9 { continue }
       leader.expectRefused(.fail, FailExecutionRequest(fail: report), session: grant.session)
     }
   }

@@ -14,36 +14,6 @@ enum Scripts {
   /// Changes a valid request into another one.
   typealias Change<Message> = @Sendable (inout Message) -> Void
 
-  /// The scripts of each release. Its logs are in a folder of that name, except those of 0.1.0.
-  static let byRelease = [
-    "0.1.0": version2, "0.2.0": version8, "0.3.0": version9, "0.4.0": version10,
-    "0.5.0": version11, "0.6.0": version12,
-  ]
-
-  private static let version2 = [
-    Script(name: "version-1") { leader in
-      everything(&leader)
-      // Data that was written before the version was raised is read afterwards.
-      leader.raiseVersion(to: 2)
-      work(&leader, "raised")
-    },
-    Script(name: "version-2") { leader in
-      leader.raiseVersion(to: 2)
-      everything(&leader)
-      leader.raiseVersion(to: 1)
-      leader.tick(after: .seconds(1))
-    },
-    Script(name: "limits") { leader in
-      leader.raiseVersion(to: 2)
-      limits(&leader)
-    },
-    Script(name: "random-1") { random(&$0, seed: 1, steps: 900) },
-    Script(name: "random-2") { leader in
-      leader.raiseVersion(to: 2)
-      random(&leader, seed: 2, steps: 900)
-    },
-  ]
-
   static func everything(_ leader: inout Leader) {
     unreadable(&leader)
     cluster(&leader)
@@ -78,12 +48,7 @@ enum Scripts {
   // MARK: Requests that cannot be read
 
   private static func unreadable(_ leader: inout Leader) {
-    var known = leader.isVersion2 ? ReleasedKinds.version2 : ReleasedKinds.version8
-    if leader.machine.version >= .v9 { known = ReleasedKinds.version9 }
-    if leader.machine.version >= .v10 { known = ReleasedKinds.version10 }
-    if leader.machine.version >= .v11 { known = ReleasedKinds.version11 }
-    if leader.machine.version >= .v12 { known = ReleasedKinds.version12 }
-    for kind in known where ![.tick, .claimSession, .endSilence].contains(kind) {
+    for kind in ReleasedKinds.version12 where ![.tick, .claimSession, .endSilence].contains(kind) {
       leader.expectRefused(kind, bytes: [0xFF])
     }
     // A string with a NUL, one that is not UTF-8, and one that ends too early.

@@ -14,7 +14,7 @@ public import Units
 /// ```
 /// Texts and bytes carry their length as u32. Little-endian.
 public enum OutcomeRecord {
-  /// From machine version 3 on, a later build may answer with more fields and other wording. So only
+  /// A later build may answer with more fields and other wording. So only
   /// the fields count that a stored answer keeps.
   ///
   /// - Parameter version: the machine version after the entry.
@@ -22,7 +22,7 @@ public enum OutcomeRecord {
     _ outcomes: [CommandOutcome], of kinds: [CommandKind], at version: UInt32
   ) -> Hash128 {
     var kept = outcomes
-    for (index, kind) in zip(outcomes.indices, kinds) where version > 2 {
+    for (index, kind) in zip(outcomes.indices, kinds) {
       guard case .success(let answer) = outcomes[index], let rules = answerRules(of: kind) else {
         continue
       }

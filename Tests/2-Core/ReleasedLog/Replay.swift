@@ -1,5 +1,5 @@
 public import StateMachine
-import Units
+public import Units
 
 extension ReleasedLog.Entry {
   public func apply(to machine: inout StateMachine, into output: inout ApplyOutput) {
@@ -16,10 +16,15 @@ extension ReleasedLog {
   ///
   /// The state is stored and loaded again eight times on the way, since a restart must change
   /// nothing.
-  public func replay(adding coverage: inout Coverage) throws -> [String] {
-    var machine = StateMachine()
+  ///
+  /// - Parameter start: the records to begin with, if this build cannot apply the first entries.
+  public func replay(from start: [Bytes: Bytes] = [:], adding coverage: inout Coverage) throws
+    -> [String]
+  {
+    var store = start
+    var machine = try ReleasedLog.load(store)
+    let entries = entries.filter { $0.index > machine.index }
     var output = ApplyOutput(wantsAnswers: true)
-    var store: [Bytes: Bytes] = [:]
     var loaded = LogIndex.zero
     var found: [String] = []
     let duration = max(1, entries.count / 8)
@@ -64,7 +69,7 @@ extension ReleasedLog {
       + "other \(what) than released; now:\(outcomes)"
   }
 
-  private static func load(_ store: [Bytes: Bytes]) throws -> StateMachine {
+  public static func load(_ store: [Bytes: Bytes]) throws -> StateMachine {
     var loader = StateMachine.Loader()
     for key in store.keys.sorted(by: { $0.lexicographicallyPrecedes($1) }) {
       try loader.add(key, store[key] ?? [])

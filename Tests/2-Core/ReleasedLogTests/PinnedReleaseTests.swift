@@ -29,7 +29,7 @@ import Units
       }
       if isRelease, !isNewestMachineVersionReleased {
         found.append(
-          "release \(version) has no logs: record them, and name it in MachineVersion.release")
+          "release \(version) has no logs: record them, and name it in MachineVersion.releases")
       }
       if !isRelease, kits.contains(number) {
         found.append("release \(number) exists: give this build the number of the next release")
@@ -48,7 +48,7 @@ import Units
   }
 
   @Test func everyReleaseHasLogsAndAKit() throws {
-    let releases = MachineVersion.allCases.compactMap(\.release)
+    let releases = MachineVersion.releases.values.sorted()
     let pins = Pins(
       version: Release.version, releases: releases,
       isNewestMachineVersionReleased: MachineVersion.allCases.last?.release != nil,

@@ -144,7 +144,10 @@ import Units
   /// Returns nil if a log gives other results. Its replay stops there, so the counts are incomplete.
   private func replay(_ names: [String]) throws -> Coverage? {
     var coverage = Coverage()
-    let different = try names.filter { try !ReleasedLogTests.replay($0, adding: &coverage) }
+    let applied = names.filter {
+      RecordedLogs.trace(of: $0) == nil || RecordedLogs.start(of: $0) != nil
+    }
+    let different = try applied.filter { try !ReleasedLogTests.replay($0, adding: &coverage) }
     return different.isEmpty ? coverage : nil
   }
 
@@ -159,61 +162,9 @@ import Units
     #expect(unlisted.isEmpty, "the version gives refusals that its release did not know")
   }
 
-  @Test func logsOfVersion8GiveTheirResultsAndHoldEveryKindAndRefusal() throws {
-    guard let coverage = try replay(RecordedLogs.names(of: "0.2.0")) else { return }
-    #expect(coverage.versions.keys.sorted() == Array(1...8))
-    #expect(ReleasedKinds.version8.count == 74)
-    expect(
-      try #require(coverage.versions[8]), kinds: ReleasedKinds.version8,
-      rules: try Self.rulesOfVersion8(), except: Array(Self.unrecordedAt8.keys))
-  }
-
-  @Test func logsOfVersion9GiveTheirResultsAndHoldEveryKindRefusalRecordAndEvent() throws {
-    guard let coverage = try replay(RecordedLogs.names(of: "0.3.0")) else { return }
-    #expect(coverage.versions.keys.sorted() == [2, 8, 9])
-    let counts = try #require(coverage.versions[9])
-    #expect(ReleasedKinds.version9.count == 116)
-    expect(
-      counts, kinds: ReleasedKinds.version9, rules: try Self.rulesOfVersion9(),
-      except: Self.recordedAt8Only + Self.unrecordedAt8.keys + Self.unrecordedAt9.keys)
-
-    #expect(ReleasedKinds.recordsOfVersion9.count == 84)
-    expect(counts, records: ReleasedKinds.recordsOfVersion9, events: 60)
-  }
-
-  @Test func logsOfVersion10GiveTheirResultsAndHoldEveryKindRefusalRecordAndEvent() throws {
-    guard let coverage = try replay(RecordedLogs.names(of: "0.4.0")) else { return }
-    #expect(coverage.versions.keys.sorted() == [2, 8, 9, 10])
-    let counts = try #require(coverage.versions[10])
-    #expect(ReleasedKinds.version10.count == 129)
-    let unrecorded = [Self.unrecordedAt8, Self.unrecordedAt9, Self.unrecordedAt10].flatMap(\.keys)
-    expect(
-      counts, kinds: ReleasedKinds.version10, rules: try Self.rulesOfVersion10(),
-      except: Self.recordedAt8Only + unrecorded)
-
-    #expect(ReleasedKinds.recordsOfVersion10.count == 89)
-    expect(counts, records: ReleasedKinds.recordsOfVersion10, events: 60)
-  }
-
-  @Test func logsOfVersion11GiveTheirResultsAndHoldEveryKindRefusalRecordAndEvent() throws {
-    guard let coverage = try replay(RecordedLogs.names(of: "0.5.0")) else { return }
-    #expect(coverage.versions.keys.sorted() == [2, 8, 10, 11])
-    let counts = try #require(coverage.versions[11])
-    #expect(ReleasedKinds.version11.count == 143)
-    let unrecorded = [
-      Self.unrecordedAt8, Self.unrecordedAt9, Self.unrecordedAt10, Self.unrecordedAt11,
-    ].flatMap(\.keys)
-    expect(
-      counts, kinds: ReleasedKinds.version11, rules: try Self.rulesOfVersion11(),
-      except: Self.recordedAt8Only + unrecorded)
-
-    #expect(ReleasedKinds.recordsOfVersion11.count == 103)
-    expect(counts, records: ReleasedKinds.recordsOfVersion11, events: 60)
-  }
-
   @Test func logsOfVersion12GiveTheirResultsAndHoldEveryKindRefusalRecordAndEvent() throws {
     guard let coverage = try replay(RecordedLogs.names(of: "0.6.0")) else { return }
-    #expect(coverage.versions.keys.sorted() == [2, 8, 10, 11, 12])
+    #expect(coverage.versions.keys.sorted() == [12])
     let counts = try #require(coverage.versions[12])
     #expect(ReleasedKinds.version12.count == 150)
     let unrecorded = [

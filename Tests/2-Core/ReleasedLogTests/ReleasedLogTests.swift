@@ -3,13 +3,14 @@ import StateMachine
 import Testing
 import Units
 
-/// A released machine version never changes what it refuses, stores and answers: every log in
+/// The previous machine version never changes what it refuses, stores and answers: each of its logs in
 /// `Released` gives the results that were recorded with it (`record-log`).
 @Suite struct ReleasedLogTests {
   /// Records an issue for each difference, and returns whether there was none.
   @discardableResult
   static func replay(_ name: String, adding coverage: inout Coverage) throws -> Bool {
-    let differences = try RecordedLogs.read(name).replay(adding: &coverage)
+    let differences = try RecordedLogs.read(name).replay(
+      from: RecordedLogs.start(of: name) ?? [:], adding: &coverage)
     for difference in differences { Issue.record("\(name), \(difference)") }
     return differences.isEmpty
   }
@@ -21,40 +22,8 @@ import Units
     }
   }
 
-  /// From version 8 on, a new version is added only after the previous one has been released.
-  @Test func everySupersededVersionNamesItsRelease() {
-    for number in 8..<StateMachine.newestVersion {
-      #expect(MachineVersion(rawValue: number)?.release != nil, "machine version \(number)")
-    }
-  }
-
-  @Test func everyReleasedVersionHasLogs() throws {
-    for version in MachineVersion.allCases {
-      guard let release = version.release else { continue }
-      let isReached = try RecordedLogs.names(of: release).contains { name in
-        var (machine, output) = (StateMachine(), ApplyOutput(wantsAnswers: false))
-        return try RecordedLogs.read(name).entries.contains { entry in
-          output.removeAll()
-          entry.apply(to: &machine, into: &output)
-          return machine.version == version.rawValue
-        }
-      }
-      #expect(
-        isReached,
-        """
-        no log of release \(release) reaches machine version \(version.rawValue): run \
-        'record-log scripts \(release) FOLDER' in a checkout of that release
-        """)
-    }
-  }
-
-  /// `ReleasedLogCoverageTests` replays the logs of 0.2.0 to 0.6.0.
-  @Test(
-    arguments: Set(RecordedLogs.names).subtracting(
-      ["0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0"].flatMap(RecordedLogs.names(of:))
-    ).sorted())
-  func everyReleasedEntryGivesItsRecordedResult(name: String) throws {
-    var coverage = Coverage()
-    try Self.replay(name, adding: &coverage)
+  /// A new version is added only after the previous one has been released.
+  @Test func thePreviousVersionNamesItsRelease() {
+    #expect(MachineVersion(rawValue: StateMachine.oldestVersion)?.release != nil)
   }
 }

@@ -6,7 +6,7 @@ import Units
 @testable import StateMachine
 
 @Suite struct OutageTests {
-  @Test(arguments: [10, 11] as [UInt32])
+  @Test(arguments: [StateMachine.oldestVersion, StateMachine.newestVersion])
   func onlyTheFirstEntryAfterALongStallEndsTheOutage(version: UInt32) throws {
     let leader = SoloLeader(version: version, answersReads: true)
     let create = CreateConsumerRequest(consumer: Consumer(name: "c"))
@@ -17,6 +17,6 @@ import Units
     _ = try leader.call(Command(CommandHeader(.pauseConsumer), body: pause.encoded()))
     leader.turn(.stalled(.seconds(4)))
     for _ in 0..<2 { _ = try leader.call(SoloLeader.enqueue()) }
-    #expect(leader.entries.count { $0.endsOutage } == (version == 11 ? 1 : 0))
+    #expect(leader.entries.count { $0.endsOutage } == 1)
   }
 }

@@ -153,10 +153,9 @@ import Units
 
   // MARK: Large batches
 
-  @Test(arguments: [(UInt32(8), true, 100), (8, false, 200), (7, true, 200)])
-  func largeBatchTakesSmallStepsBesideSmallCalls(version: UInt32, isBeside: Bool, step: Int) throws
-  {
-    let leader = SoloLeader(version: version)
+  @Test(arguments: [(true, 100), (false, 200)])
+  func largeBatchTakesSmallStepsBesideSmallCalls(isBeside: Bool, step: Int) throws {
+    let leader = SoloLeader()
     if isBeside { try leader.call(SoloLeader.enqueue()) }
     var (last, steps) = (leader.replica.machine.counts.created, Set<Int>())
     leader.onTurn = { [unowned leader] in
@@ -166,7 +165,6 @@ import Units
     }
     try leader.call(SoloLeader.batch(2_000))
     #expect(steps == [step])
-    // A build of version 7 could not read a marked entry.
     #expect(leader.entries.contains { $0.takesSmallStep } == (step == 100))
   }
 

@@ -23,7 +23,7 @@ import Units
     return leader
   }
 
-  @Test(arguments: [MachineVersion.v8.rawValue, StateMachine.newestVersion])
+  @Test(arguments: [StateMachine.oldestVersion, StateMachine.newestVersion])
   func quietClusterCleansAndThenWritesNothing(version: UInt32) throws {
     let leader = try leader(.init(age: .seconds(20)), version: version)
     try leader.call(SoloLeader.enqueue("brief"))

@@ -158,7 +158,7 @@ import Units
     #expect(try node.reloaded().settings == node.machine.settings)
     for left in [8, 1, 0] {
       node.tick(after: .hours(24 * 9))
-      if case .success(let body) = node.query(Query(.retention, [])) { node.propose(.retain, body) }
+      node.clean()
       #expect(
         node.query(.listAudit, Empty()).message(ListAuditEventsResponse.self)?.events.count == left)
     }

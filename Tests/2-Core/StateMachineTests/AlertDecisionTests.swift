@@ -84,6 +84,9 @@ import Units
     var inbox = Inbox(version: 11)
     if state == "silenced" { inbox.silence(job: "a") }
     inbox.fail("Mon: broken", printing: ["one"])
+    // A conversion decides about alerts at the beginning of the next entry.
+    inbox.node.tick(after: .milliseconds(1))
+    inbox.wait()
     if state == "acknowledged" { inbox.acknowledge() }
     inbox.node.propose(.raiseVersion, RaiseVersionCommand(12).encoded())
     try inbox.node.continueReloaded()
@@ -154,10 +157,10 @@ import Units
 
   // MARK: Planned and permitted things
 
-  @Test(arguments: [(UInt32(12), 50, 0), (12, 70, 1), (11, 50, 1)])
-  func runsSkippedBehindAnAllowedRunSendNothing(version: UInt32, minutes: Int, alerts: Int) {
+  @Test(arguments: [(50, 0), (70, 1)])
+  func runsSkippedBehindAnAllowedRunSendNothing(minutes: Int, alerts: Int) {
     var inbox = Inbox()
-    inbox.node = .notifying(schedule: "* * * * *", version: version) { $0.longerThan = .hours(1) }
+    inbox.node = .notifying(schedule: "* * * * *") { $0.longerThan = .hours(1) }
     inbox.node.edit("a", "timeouts.attempt") { $0.timeouts = Timeouts(attempt: .hours(2)) }
     let end = inbox.node.clock + .minutes(Int64(minutes))
     while inbox.node.clock < end {

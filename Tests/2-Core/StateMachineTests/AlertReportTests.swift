@@ -25,18 +25,17 @@ import Units
     #expect(!isLagging(after: .hours(27)))
   }
 
-  @Test(arguments: [MachineVersion.v9, .v10])
-  func lastDeliveryAndLaggingAfterExistFromVersion10(_ version: MachineVersion) throws {
-    var node = SingleNode(version: version.rawValue)
+  @Test func consumerHasItsLastDeliveryAndLaggingAfter() throws {
+    var node = SingleNode()
     node.createConsumer { _ in }
     node.publish(numbered: 0..<1)
     #expect(node.shownConsumer.lastDeliveryTime == nil && node.fetch().count == 1)
-    let expected = version == .v10 ? node.machine.time : nil
+    let expected = node.machine.time
     node.tick(after: .seconds(1))
     #expect(node.fetch().isEmpty && node.shownConsumer.lastDeliveryTime == expected)
     #expect(try node.reloaded().consumers[0].progress.lastDelivery == expected)
     let update = UpdateConsumerRequest(consumer: Consumer(name: "c"), updateMask: ["lagging_after"])
-    #expect(node.send(.updateConsumer, update).isSuccess == (version == .v10))
+    #expect(node.send(.updateConsumer, update).isSuccess)
   }
 
   /// The lifetime and the time that is left, in hours.

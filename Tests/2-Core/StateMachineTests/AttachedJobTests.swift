@@ -99,8 +99,8 @@ import Units
     try node.expectSameAfterRestart()
   }
 
-  @Test func jobOfTheLastReleaseIsAttachedByTheNextApply() throws {
-    var node = node(version: MachineVersion.v8.rawValue)
+  @Test func jobOfAnEarlierReleaseIsAttachedByTheNextApply() throws {
+    var node = node(version: 8)
     _ = node.enqueue("j")
     node.deploy(files: "v2")
     node.propose(.raiseVersion, RaiseVersionCommand(StateMachine.newestVersion).encoded())

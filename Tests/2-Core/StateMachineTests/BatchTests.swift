@@ -83,7 +83,7 @@ import Units
       }
     }
     #expect(answer.bytes == response.encoded())
-    for version in MachineVersion.v4.rawValue...StateMachine.newestVersion {
+    for version in StateMachine.oldestVersion...StateMachine.newestVersion {
       #expect(EnqueueBatchResponse.rules.known(answer.bytes, at: version) == answer.bytes)
       #expect(EnqueueBatchResponse.rules.kept(answer.bytes, at: version) == answer.bytes)
     }

@@ -304,7 +304,7 @@ import Units
     node = SingleNode(version: 10)
     node.worker(on: "h")
     let id = beginRun(["a", "end always"])
-    node.propose(.raiseVersion, RaiseVersionCommand(11).encoded())
+    node.raiseVersion(to: 12)
     let work = try start("a")
     node.cancel(id)
     #expect(node.finished(id)?.state == .cancelled)

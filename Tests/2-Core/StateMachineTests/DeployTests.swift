@@ -64,13 +64,13 @@ import Units
     #expect(DeployTests.job(node, "mails")?.enabled == true)
   }
 
-  @Test func jobDisabledUnderVersion2StaysDisabledUnderVersion3() throws {
+  @Test func jobDisabledUnderVersion2StaysDisabledAfterTheUpgrade() throws {
     var node = SingleNode(version: 2)
     _ = DeployTests.deploy(&node, "1", DeployTests.handler("mails"), DeployTests.handler("off"))
     #expect(node.send(.disableJob, DisableJobRequest(job: "mails")).isSuccess)
     #expect(node.send(.disableJob, DisableJobRequest(job: "off")).isSuccess)
-    node.propose(.raiseVersion, RaiseVersionCommand(3).encoded())
-    #expect(node.machine.version == 3)
+    node.raiseVersion(to: 12)
+    #expect(node.machine.version == 12)
     // The manifest leaves one job out for a while.
     _ = DeployTests.deploy(&node, "2", DeployTests.handler("mails"))
     _ = DeployTests.deploy(&node, "3", DeployTests.handler("mails"), DeployTests.handler("off"))

@@ -56,17 +56,6 @@ import Units
     #expect(node.machine.knows(host: "old") == (fate == "leaving"))
   }
 
-  @Test mutating func version11IgnoresBothRestrictions() throws {
-    node = SingleNode(version: 11)
-    let (old, gate) = (ephemeral("old"), launcherWorker("gate"))
-    try announceDeparture(of: old)
-    node.singleTryJobs("plain")
-    node.singleTryJobs("pod") { ($0.handler, $0.command, $0.launcher) = ("", "id", "pod") }
-    _ = (node.enqueue("plain"), node.enqueue("pod"))
-    #expect(try run(on: gate) == [])
-    #expect(try run(on: old) == ["plain"])
-  }
-
   @Test mutating func leavingWorkerFinishesItsRunsAndStartsNothingElse() throws {
     let old = ephemeral("old")
     node.stepJob("f", ["x", "y:x", "z:y always"])

@@ -112,9 +112,8 @@ import Units
     #expect(node.shownType("vm.created")?.retention?.count == 2)
   }
 
-  @Test(arguments: [1, 8] as [UInt32])
-  func modulesOfEarlierVersionsGetTheirTypes(version: UInt32) throws {
-    var node = SingleNode(version: version)
+  @Test func modulesOfEarlierVersionsGetTheirTypes() throws {
+    var node = SingleNode(version: 8)
     node.emitter("a", [#""description":"old""#])
     node.emit(["vm.created"], times: 3)
     #expect(node.records(.eventType).isEmpty)

@@ -106,8 +106,10 @@ import Units
             words[0] == "message" ? words[1] : words[0] == "oneof" ? scopes.last ?? "" : "")
         } else if statement.last == "}" {
           scopes.removeLast()
-        } else if statement.contains("(since)"), !statement.contains("(output_only)"),
-          let equals = words.firstIndex(of: "="), let scope = scopes.last
+        } else if words[0] != "option", !statement.contains("(not_stored)"),
+          !statement.contains("(output_only)"), let equals = words.firstIndex(of: "="),
+          // An enum value has no type before its name.
+          equals > 1, let scope = scopes.last
         {
           fields[scope, default: []].append((words[0], words[equals - 1]))
         }

@@ -153,8 +153,8 @@ import Units
     node.flowJob("f", ["patch": [], "last": ["patch"]])
     let id = node.enqueue("f")
     let first = try node.startParts()[0].grant
-    node.propose(.raiseVersion, RaiseVersionCommand(10).encoded())
-    #expect(node.machine.version == 10)
+    node.raiseVersion(to: 12)
+    #expect(node.machine.version == 12)
     for name in ["patch", "last"] { node.edit(name, "command") { $0.command = "new" } }
     node.complete(first)
     #expect(try node.runToEnd() == "patch@h2 | last")

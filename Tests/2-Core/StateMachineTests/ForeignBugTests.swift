@@ -50,7 +50,7 @@ import Units
     }
     #expect(
       try ForeignBugTests.read(node, from: 1, pages: 7) == Array(1...node.machine.nextEvent - 1))
-    _ = try KeepingTests.retain(&node)
+    node.clean()
     let first = node.machine.events.first
     #expect(first > 50)
     let page = try ForeignBugTests.page(node, from: 3, limit: 7)

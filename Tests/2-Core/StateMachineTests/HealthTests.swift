@@ -55,9 +55,8 @@ extension SingleNode {
 }
 
 @Suite struct HealthTests {
-  @Test(arguments: [MachineVersion.v9, .v10])
-  func jobHasNoNewFieldsWhileAnOlderLeaderIsPossible(_ version: MachineVersion) throws {
-    var node = SingleNode(version: version.rawValue)
+  @Test func jobShowsItsHealthAndTheCodesOfItsWarnings() throws {
+    var node = SingleNode()
     let job = Job(name: "a", handler: "h", logs: LogPolicy(limitBytes: 256 << 20))
     #expect(node.send(.createJob, CreateJobRequest(job: job)).isSuccess)
     let query = Query(.getJob, GetJobRequest(job: "a").encoded())
@@ -66,8 +65,8 @@ extension SingleNode {
       read = try Job(decoding: bytes)
     }
     #expect(!read.warnings.isEmpty)
-    #expect(read.warningDetails.isEmpty == (version == .v9))
-    #expect((read.health == nil) == (version == .v9))
+    #expect(!read.warningDetails.isEmpty)
+    #expect(read.health != nil)
   }
 
   @Test(arguments: [

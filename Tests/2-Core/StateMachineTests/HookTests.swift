@@ -55,22 +55,19 @@ import Units
     try node.expectSameAfterRestart()
   }
 
-  @Test(arguments: ["null", "\"\""], [false, true])
-  mutating func blankValueIdentifiesNoCallFromVersion11(value: String, isOld: Bool) throws {
-    node = SingleNode(version: isOld ? 10 : 11)
+  @Test(arguments: ["null", "\"\""])
+  mutating func blankValueIdentifiesNoCall(value: String) throws {
     #expect(node.listen(routes: HookTests.routes).isSuccess)
     let blank = try [1, 2, 2].map { try once(#"{"a":\#(value),"n":\#($0)}"#).duplicate }
-    #expect(blank == [false, isOld, true])
+    #expect(blank == [false, false, true])
     let identified = try [1, 2].map { try once(#"{"a":\#(value),"b":0,"n":\#($0)}"#).duplicate }
     #expect(identified == [false, true])
   }
 
-  @Test(arguments: [UInt32(11), 12])
-  mutating func misspelledPointerDropsNoCallFromVersion12(version: UInt32) throws {
-    node = SingleNode(version: version)
+  @Test mutating func misspelledPointerDropsNoCall() throws {
     #expect(node.listen(routes: HookTests.routes).isSuccess)
     let found = try [1, 2, 2].map { try once(#"{"a":"push","B":\#($0)}"#).duplicate }
-    #expect(found == [false, version == 11, true])
+    #expect(found == [false, false, true])
   }
 
   /// Calls the route `r` with one header, which is selected as the leader would select it.
@@ -97,18 +94,15 @@ import Units
     #expect(node.eventRecords(named: "e").allSatisfy { $0.headers.isEmpty })
   }
 
-  @Test mutating func messageIDsCountFromVersion11AndEarlierCallsStayKnown() {
+  @Test mutating func messageIDsCountAfterTheUpgradeAndEarlierCallsStayKnown() {
     node = SingleNode(version: 10)
     let value = SealedValue(key: KeyID(1), box: Bytes(repeating: 1, count: 40)).encoded()
     _ = node.send(.createSecret, CreateSecretRequest(secret: Secret(name: "s", value: value)))
     let start = #"{"name":"r","event":"e","secret":"s","#
-    for rest in [#""signatureScheme":"svix"}"#, #""dedup":{"by":["headers.X-Id"]}}"#] {
-      #expect(!node.listen(routes: start + rest).isSuccess)
-    }
     let rest = #""signatureScheme":"standard-webhooks","headers":["webhook-id"],"dedup":{}}"#
     #expect(node.listen(routes: start + rest).isSuccess)
     let before = ["a", "b"].map { isDuplicate("1", "webhook-id", $0, by: "signer:s") }
-    node.machine.version = 11
+    node.raiseVersion(to: 12)
     let calls = [("1", "a"), ("2", "c"), ("2", "d"), ("3", "d")]
     let after = calls.map { isDuplicate($0, "webhook-id", $1, by: "signer:s") }
     #expect(before == [false, true] && after == [true, false, false, true])

@@ -196,10 +196,9 @@ extension SingleNode {
   }
 
   /// The run that waited is slow, so two more runs are skipped after the maintenance.
-  @Test(
-    arguments: [(11, "a", true), (12, "a", false), (12, "b", true)] as [(UInt32, String, Bool)])
-  func runsThatAMaintenanceHoldsUpAreNotMissed(version: UInt32, drained: String, alerts: Bool) {
-    var inbox = Inbox(version: version)
+  @Test(arguments: [("a", false), ("b", true)])
+  func runsThatAMaintenanceHoldsUpAreNotMissed(drained: String, alerts: Bool) {
+    var inbox = Inbox()
     let sessions = ["a", "b"].map { inbox.node.join($0) }
     _ = inbox.node.job("j") {
       ($0.placement, $0.schedule) = (Placement(required: "host = a"), "*/10 * * * *")

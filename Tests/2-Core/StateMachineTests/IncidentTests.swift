@@ -189,9 +189,12 @@ import Units
   @Test(arguments: [UInt32(9), 10]) func alertThatIsOpenAtTheUpgradeCarriesOver(version: UInt32)
     throws
   {
-    var inbox = Inbox(version: version)
+    var inbox = Inbox(version: 9)
     #expect(inbox.fail() + inbox.wait(.hours(50)) == [.failed])
-    inbox.node.propose(.raiseVersion, RaiseVersionCommand(11).encoded())
+    // Version 10 stored alerts as version 9 did. A new conversion inherits them as of the last entry.
+    inbox.node.tick(after: .milliseconds(1))
+    (inbox.node.machine.version, inbox.node.converter) = (version, nil)
+    inbox.node.raiseVersion(to: 12)
     try inbox.node.continueReloaded()
     #expect(inbox.wait(.hours(23)) == [])
     #expect(inbox.wait(.hours(2)) + inbox.succeed() == [.failed, .recovered])

@@ -59,15 +59,6 @@ import Units
     #expect(try starts(&node) == 0 && node.machine.events.allListeners.isEmpty)
   }
 
-  @Test func version11StoresNoEventInAJobAndRefusesTheNewKeys() throws {
-    var node = SingleNode(version: 11)
-    #expect(node.listen(#""includeParts":false"#).reason == .fieldInvalid)
-    #expect(node.listen(#""steps":[{"name":"a","when":"always","undoes":"all"}]"#).failure != nil)
-    #expect(node.listen(#""filter":"payload = 1","coalesce":true"#).isSuccess)
-    let job = try #require(node.shownJob("on"))
-    #expect(try job.event + job.filter == "" && !job.coalesce && starts(&node) == 1)
-  }
-
   @Test(arguments: [
     (Job(event: "a b"), "event"), (Job(event: "a", filter: "payload >"), "filter"),
     (Job(event: "a", reenter: 1_001), "reenter"), (Job(filter: "key = a"), "filter"),

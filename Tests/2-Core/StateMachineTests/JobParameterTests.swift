@@ -12,24 +12,21 @@ import Units
     return String(decoding: found.message(Execution.self)?.payload ?? [], as: UTF8.self)
   }
 
-  @Test(arguments: [9, 10] as [UInt32])
-  func marksTakeEffectFromMachineVersion10(version: UInt32) throws {
-    var node = SingleNode(version: version)
+  @Test func marksGiveDefaultsAndNeedACapableWorker() throws {
+    var node = SingleNode()
     let session = node.worker(on: "h") { $0.capabilities = Capabilities(features: ["commands"]) }
     var job = Job(name: "a", command: "true")
     job.payloadSchema = Self.schema
     node.send(.createJob, CreateJobRequest(job: job))
     node.machine = try node.reloaded()
     let id = try node.newExecution("a")
-    #expect(payload(id, node) == (version == 10 ? #"{"p":"d"}"# : "{}"))
-    if version == 10 {
-      #expect(node.placeAll().isEmpty)
-      node.send(
-        .setCapabilities, Capabilities(features: ["commands", "parameters"]), session: session)
-    }
+    #expect(payload(id, node) == #"{"p":"d"}"#)
+    #expect(node.placeAll().isEmpty)
+    node.send(
+      .setCapabilities, Capabilities(features: ["commands", "parameters"]), session: session)
     #expect(node.placeAll() == ["a@h"])
     job.environment = [Label("p", "x")]
-    #expect(node.send(.updateJob, UpdateJobRequest(job: job)).isSuccess == (version == 9))
+    #expect(!node.send(.updateJob, UpdateJobRequest(job: job)).isSuccess)
   }
 
   @Test func defaultCountsAsADeduplicationKey() throws {

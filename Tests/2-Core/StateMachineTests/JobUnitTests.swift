@@ -129,7 +129,7 @@ import Units
   @Test func versionOfAnEarlierReleaseWarnsAndItsRollbackCanBeUndone() {
     var node = SingleNode.withCommandJob(version: 10)
     node.send(.createSchedule, CreateScheduleRequest(schedule: daily("default", "1")))
-    node.machine.version = 11
+    node.raiseVersion(to: 12)
     #expect(node.rollBack(to: 1).message(Job.self)?.hasWarning(.schedulesNotRestored) == true)
     #expect(node.rollBack(to: 2).message(Job.self)?.hasWarning(.schedulesNotRestored) == false)
     #expect(node.machine.allSchedules.map(\.payload) == [Bytes("1".utf8)])

@@ -64,6 +64,5 @@ import Units
     #expect(
       merged.retry == RetryPolicy(retries: 7, delay: .seconds(9)) && merged.timeouts == new.timeouts
     )
-    #expect(throws: Refusal.self) { try JobValidation.merge(base, new, mask, at: 5) }
   }
 }

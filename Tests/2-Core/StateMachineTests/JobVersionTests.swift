@@ -86,8 +86,12 @@ import Units
     let ended = try node.runCommands()
     let waiting = try node.newExecution("a")
     node.setCommand("v3")
-    #expect(node.revisionRecords == 0)
-    node.machine.version = 10
+    // Version 9 stored no revisions, but a conversion does, so the test removes them.
+    for kind in [Keys.Kind.jobRevision, .versionUse, .expiredVersion] {
+      for record in node.records(kind) { node.store[record.key] = nil }
+    }
+    node.machine.jobs[job: try #require(node.machine.jobs.slot(nameOrID: "a"))].hasRevisions = false
+    node.raiseVersion(to: 12)
     #expect(history(node) == ["2  updated", "3  updated"])
     node.setCommand("v4", by: "bob")
     #expect(try node.drainCommands() == ["v2"])

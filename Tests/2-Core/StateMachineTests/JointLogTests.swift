@@ -221,6 +221,7 @@ struct JointLogTests {
       }
       node.tick(after: .milliseconds(5))
     }
+    if !isIndexed { node.raiseVersion(to: 12) }
     for tail in [false, true] {
       let request = ListLogsRequest(execution: id?.text ?? "", pageSize: 1, tail: tail)
       #expect(try list(request).count == 5)

@@ -119,27 +119,6 @@ import Units
 
   // MARK: Retention
 
-  /// Runs retention to its end as a leader does; returns how many commands it took.
-  static func retain(_ node: inout SingleNode) throws -> Int {
-    var next = RecordID.none
-    var commands = 0
-    for _ in 0..<200 {
-      var start = Bytes()
-      if next != .none { start.append(bigEndian: next.rawValue) }
-      guard case .success(let body) = node.query(Query(.retention, start)) else { throw Missing() }
-      if body.isEmpty { return commands }
-      let command = try #require(RetainCommand(body[...]))
-      next = command.next
-      if !command.isEmpty {
-        node.propose(.retain, body)
-        commands += 1
-      }
-      if next == .none && command.isEmpty { return commands }
-    }
-    Issue.record("retention does not end")
-    return commands
-  }
-
   static func count(_ node: SingleNode, _ kinds: [Keys.Kind]) -> Int {
     node.store.keys.count { key in kinds.contains { $0.rawValue == key.first } }
   }
@@ -150,6 +129,7 @@ import Units
 
   @Test func retentionDeletesEveryRecordOfAnExecution() throws {
     var node = SingleNode()
+    node.set(Retention(keepLast: 0))
     _ = node.job("a") { $0.retry = RetryPolicy(retries: 1, backoff: .fixed, delay: .seconds(1)) }
     let session = node.session()
     let letter = try KeepingTests.failed(&node, session)
@@ -185,21 +165,23 @@ import Units
     }
     #expect(KeepingTests.count(node, [.log]) > RetentionReads.maxKeys)
     // Everything is too young to be deleted.
-    #expect(try KeepingTests.retain(&node) == 0)
+    let stored = KeepingTests.count(node, KeepingTests.ofExecutions)
+    node.clean()
+    #expect(KeepingTests.count(node, KeepingTests.ofExecutions) == stored)
     node.tick(after: .hours(24 * 8))
     let young = try node.newExecution("a")
-    let commands = try KeepingTests.retain(&node)
+    let commands = node.clean()
     #expect(commands > 3, "in steps")
     // Failed executions are kept longer, and a dead letter until somebody decides.
     #expect(node.finished(letter) != nil)
     #expect(KeepingTests.count(node, [.finished]) == 1)
     #expect(KeepingTests.count(node, [.log, .payload, .result]) == 0)
     node.tick(after: .hours(24 * 31))
-    _ = try KeepingTests.retain(&node)
+    node.clean()
     #expect(node.finished(letter) != nil)
     node.send(
       .discardExecutions, DiscardExecutionsRequest(selection: Selection(ids: [letter.text])))
-    _ = try KeepingTests.retain(&node)
+    node.clean()
     let left = node.store.keys.filter { key in
       KeepingTests.ofExecutions.contains { $0.rawValue == key.first }
         && Keys.secondID(key) != young && Keys.id(key) != young
@@ -210,6 +192,7 @@ import Units
 
   @Test func retentionContinuesPastExecutionsThatAreKeptLonger() throws {
     var node = SingleNode()
+    node.set(Retention(keepLast: 0))
     _ = node.job("a") { $0.retry = RetryPolicy(retries: 0) }
     let session = node.session()
     // As many failed executions as one step reads come before one that may be deleted.
@@ -218,7 +201,7 @@ import Units
     let id = try node.newExecution("a")
     node.complete(try #require(node.dispatch([session]).first))
     node.tick(after: .hours(24 * 8))
-    _ = try KeepingTests.retain(&node)
+    node.clean()
     #expect(node.finished(id) == nil)
   }
 
@@ -237,7 +220,7 @@ import Units
     #expect(before >= 60 && KeepingTests.count(node, [.correlation]) >= 40)
     node.tick(after: .hours(24 * 8))
     node.send(.publishEvents, PublishEventsRequest(events: [EventDraft(name: "new.one")]))
-    _ = try KeepingTests.retain(&node)
+    node.clean()
     #expect(KeepingTests.count(node, [.event]) == 1)
     #expect(KeepingTests.count(node, [.eventIndex]) == 1)
     #expect(KeepingTests.count(node, [.correlation]) == 0)

@@ -32,8 +32,8 @@ import Units
       .updateSettings, UpdateSettingsRequest(settings: settings, updateMask: ["idempotency_keys"]))
   }
 
-  private func node(version: UInt32 = StateMachine.newestVersion) -> SingleNode {
-    var node = SingleNode(version: version)
+  private func node() -> SingleNode {
+    var node = SingleNode()
     _ = node.job("a")
     return node
   }
@@ -83,11 +83,10 @@ import Units
     #expect(KeepingTests.count(node, [.idempotency, .answer]) == 0)
   }
 
-  @Test(arguments: [(UInt32(8), 130), (9, 3)])
-  func keysOfAnEntryShareRecords(version: UInt32, records: Int) {
-    var node = node(version: version)
+  @Test func keysOfAnEntryShareRecords() {
+    var node = node()
     node.apply((0..<130).map { enqueue("\($0)") })
-    #expect(KeepingTests.count(node, [.idempotency, .answer]) == 2 * records)
+    #expect(KeepingTests.count(node, [.idempotency, .answer]) == 2 * 3)
   }
 
   @Test func settingBoundsEveryLife() {
@@ -139,19 +138,11 @@ import Units
     limit(1, &node)
     let maximum = StateMachine.maxReservedKeys
     for number in 1..<maximum {
-      let key = IdempotencyWindow.StoredKey(
-        body: .zero, record: RecordID(UInt64(number)), lane: KeyLane().reserve)
-      node.machine.idempotency.insert(Hash128(of: Bytes("\(number)".utf8)), key, at: node.clock)
+      node.machine.idempotency.insert(
+        Hash128(of: Bytes("\(number)".utf8)), in: RecordID(UInt64(number)), KeyLane().reserve,
+        at: node.clock)
     }
     let outcomes = node.apply([disable("last"), disable("more"), disable("short", ttl: 130)])
     #expect(outcomes.map(\.reason) == [nil, .idempotencyWindowFull, nil])
-  }
-
-  @Test func releasedVersionHasNeitherLivesNorReserve() {
-    var node = node(version: MachineVersion.v8.rawValue)
-    limit(1, &node)
-    node.apply([enqueue("k", ttl: 120)])
-    #expect(node.apply([disable("d")], after: .hours(1))[0].reason == .idempotencyWindowFull)
-    #expect(node.machine.soonestWakeUp == nil)
   }
 }

@@ -128,15 +128,18 @@ extension SingleNode {
   }
 
   @Test(arguments: [UInt32(2), 8, 9], [false, true])
-  func earlierVersionsIgnoreCollisionsAndTheirKeysSurviveTheUpgrade(version: UInt32, restarts: Bool)
-    throws
-  {
+  func keysOfEarlierVersionsSurviveTheUpgrade(version: UInt32, restarts: Bool) throws {
     var node = node(version: version)
-    let commands = [enqueue(1), enqueue(2), enqueue(3)]
+    // The old versions compared whole keys, so these have different fingerprints.
+    let commands = (1...3).map { (key: UInt64) in
+      var command = enqueue(key)
+      command.header.idempotency = .init(scope: Hash128(high: key, low: key), body: .zero)
+      return command
+    }
     let first = node.apply(commands)
     #expect(node.machine.counts.created == 3)
     if restarts { node.machine = try node.reloaded() }
-    node.propose(.raiseVersion, RaiseVersionCommand(10).encoded())
+    node.raiseVersion(to: 12)
     try node.expectSameAfterRestart()
     let again = node.apply(commands)
     #expect(again.map(node.resolved) == first)
@@ -144,29 +147,26 @@ extension SingleNode {
     #expect(KeepingTests.count(node, [.idempotency, .answer]) == 0)
   }
 
-  @Test(arguments: [(UInt32(9), UInt64(1)), (10, 2)])
-  func keysOfATenthOfASecondExpireWithTheLastOne(version: UInt32, left: UInt64) {
-    var node = node(version: version)
+  @Test func keysOfATenthOfASecondExpireWithTheLastOne() {
+    var node = node()
     for key in ["1", "2"] { node.send(.enqueue, EnqueueRequest(job: "a"), key: key) }
     node.tick(after: .hours(24))
-    #expect(node.machine.keyUsage.count == left)
+    #expect(node.machine.keyUsage.count == 2)
     node.tick(after: .microseconds(1))
     #expect(node.machine.keyUsage.count == 0)
   }
 
   @Test(
-    arguments: [([10], 64, 64), ([9], 8, 8), ([2, 10], 8, 64), ([9, 10], 8, 64)]
-      as [([UInt32], UInt64, UInt64)])
-  func onlyANewClusterOrAResetGetsTheHigherLimit(
-    versions: [UInt32], millions: UInt64, afterReset: UInt64
-  ) throws {
-    var node = SingleNode(version: 1)
-    for version in versions { node.propose(.raiseVersion, RaiseVersionCommand(version).encoded()) }
+    arguments: [(1, 12, 64), (1, 13, 64), (2, 12, 8), (9, 12, 8)] as [(UInt32, UInt32, UInt64)])
+  func onlyANewClusterOrAResetGetsTheHigherLimit(from: UInt32, to: UInt32, millions: UInt64) throws
+  {
+    var node = SingleNode(version: from)
+    node.raiseVersion(to: to)
     node.machine = try node.reloaded()
     #expect(node.machine.keyUsage.limit == millions * 1_000_000)
     node.send(
       .updateSettings, UpdateSettingsRequest(settings: Settings(), updateMask: ["idempotency_keys"])
     )
-    #expect(node.machine.keyUsage.limit == afterReset * 1_000_000)
+    #expect(node.machine.keyUsage.limit == 64_000_000)
   }
 }

@@ -73,11 +73,12 @@ import Units
       var job = Job()
       (job.name, job.command) = ("a", "true")
       (job.launcher, job.launcherOptions) = (launcher, [Label(option, "x")])
-      return JobDefinition(job, at: 10)
+      return JobDefinition(job, at: StateMachine.newestVersion)
     }
     for (deployed, expected) in [("ssh", ["podman", "image"]), ("own", ["own", "port"])] {
       let job = definition(deployed, "port").deployed(
-        over: definition("podman", "image"), since: definition("ssh", "host"), at: 10
+        over: definition("podman", "image"), since: definition("ssh", "host"),
+        at: StateMachine.newestVersion
       ).message
       #expect([job.launcher] + job.launcherOptions.map(\.key) == expected)
     }

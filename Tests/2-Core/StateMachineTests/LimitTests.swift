@@ -76,10 +76,6 @@ import Units
     let created = node.enqueue("a") { $0.queue = "last" }
     #expect(created != nil)
     #expect(try node.reloaded().memoryLines == node.machine.memoryLines)
-    // An earlier machine version accepts what it always accepted.
-    node.machine.version = 3
-    #expect(node.send(.createJob, CreateJobRequest(job: job)).isSuccess)
-    #expect(node.machine.queues.queues.count == LimitTests.maximum + 1)
   }
 
   @Test func schedulesOfJobsCountAgainstTheLimit() throws {

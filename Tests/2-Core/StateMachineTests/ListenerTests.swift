@@ -29,13 +29,6 @@ import Units
     #expect(node.listen(#""filter":"payload.size >""#).reason == .filterSyntax)
   }
 
-  @Test(arguments: [#""filter":"key = a""#, #""coalesce":true"#, #""reenter":1"#])
-  func earlierVersionRefusesTheKeys(key: String) {
-    var node = SingleNode(version: 8)
-    #expect(node.listen(key).reason == .fieldInvalid)
-    #expect(node.listen().isSuccess)
-  }
-
   @Test func requestWhoseFiltersCostTooMuchIsRefusedWhole() throws {
     var node = SingleNode()
     // The first term is false when the request is checked, and true for most of its events.
@@ -67,19 +60,6 @@ import Units
     for grant in node.dispatch([session]) { node.complete(grant) }
     #expect(try live(node).isEmpty && node.machine.coalesced.bytes == 0)
     try node.expectSameAfterRestart()
-  }
-
-  @Test func aRequeueWaitsForTheRunWithTheSameEventKeyUnderVersion11() throws {
-    var node = SingleNode(version: 11)
-    node.listen(#""coalesce":true"#)
-    let session = node.session()
-    try node.changeVM("1", key: "a")
-    let first = try #require(node.dispatch([session]).first)
-    node.fail(first)
-    try node.changeVM("2", key: "a")
-    #expect(node.requeueKeeping(first.execution).isSuccess)
-    #expect(node.dispatch([session]).count == 1)
-    #expect(try live(node) == ["a 2 1", "a 1 1"])
   }
 
   @Test(arguments: [true, false])
@@ -133,9 +113,8 @@ import Units
     #expect(node.stopReasons == ["COALESCING_FULL"])
   }
 
-  @Test(arguments: [10, 11] as [UInt32])
-  func droppedEventRaisesAnAlertUntilANewerRunHasEnded(version: UInt32) throws {
-    var node = SingleNode(version: version)
+  @Test func droppedEventRaisesAnAlertUntilANewerRunHasEnded() throws {
+    var node = SingleNode()
     #expect(node.listen(#""notify":{"to":["ops@example.org"]}"#).failure == nil)
     node.send(.updateQueue, UpdateQueueRequest(queue: Queue(name: "default", depthLimit: 1)))
     let session = node.session()
@@ -146,7 +125,7 @@ import Units
       let grants = node.dispatch([session])
       node.complete(try #require(grants.first))
       node.tick(after: .seconds(1))
-      #expect(node.alerts == (version == 11 ? alerts : []))
+      #expect(node.alerts == alerts)
       try node.changeVM()
     }
   }
@@ -175,14 +154,9 @@ import Units
     #expect(node.shownJob("on")?.health?.detail == "EVENT")
   }
 
-  @Test(arguments: [
-    ("vm.*", UInt32(12), true), ("vm.*", 11, false), ("*.*", 12, false),
-    ("execution.completed", 12, false),
-  ])
-  func stopInTheOwnChainAlertsUnlessItIsExpected(pattern: String, version: UInt32, alerts: Bool)
-    throws
-  {
-    var node = SingleNode.notifying(version: version)
+  @Test(arguments: [("vm.*", true), ("*.*", false), ("execution.completed", false)])
+  func stopInTheOwnChainAlertsUnlessItIsExpected(pattern: String, alerts: Bool) throws {
+    var node = SingleNode.notifying()
     node.job("on", notify: NotifyPolicy(to: [SingleNode.ops]))
     node.createConsumer { ($0.job, $0.filter) = ("on", EventFilter(names: [pattern])) }
     _ = node.enqueue("a")

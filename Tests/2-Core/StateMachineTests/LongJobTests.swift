@@ -104,9 +104,9 @@ import Units
     #expect(node.dispatch([session]).map(\.execution) == [id])
   }
 
-  @Test(arguments: [false, true], [11, 12] as [UInt32])
-  func goodbyeReturnsOnlyTheLeasesThatNeverArrived(isStream: Bool, version: UInt32) throws {
-    var node = SingleNode(version: version)
+  @Test(arguments: [false, true])
+  func goodbyeReturnsOnlyTheLeasesThatNeverArrived(isStream: Bool) throws {
+    var node = SingleNode()
     _ = node.job("pay") { $0.retry = RetryPolicy(retries: 0, onLost: .fail) }
     let (received, session) = try start(&node, "pay")
     let first = node.dispatch([session])
@@ -117,7 +117,7 @@ import Units
     node.send(.closeSession, request, session: isStream ? session : .none)
     #expect(node.finished(received)?.reason == "ATTEMPT_LOST")
     let again = node.dispatch([node.session("other")])
-    #expect(again.map(\.execution) == (isStream || version == 12 ? unreceived : []))
+    #expect(again.map(\.execution) == unreceived)
     try node.expectSameAfterRestart()
   }
 

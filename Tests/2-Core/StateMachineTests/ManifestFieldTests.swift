@@ -150,18 +150,15 @@ import Units
     #expect(places == ["/capabilities/jobs/handlers/0/\(place)"])
   }
 
-  @Test func newKeysAreUnknownBeforeTheirVersion() {
+  @Test func manifestCheckAcceptsEveryKey() {
     let manifest = ModuleTests.manifest("1", handlers: DeployTests.handler("a", Self.everything))
     #expect(ManifestCheck(manifest).refusals.isEmpty)
-    #expect(ManifestCheck(manifest, at: 8).refusals.count == 7)
   }
 
-  @Test func sizesHaveUnitsFromTheirVersionOn() {
+  @Test func sizesHaveUnits() {
     var node = SingleNode()
     let keys = #","resources":{"fileBytes":"100KiB"}"#
     deploy(&node, keys)
     #expect(DeployTests.job(node, "a")?.resources?.fileBytes == 102_400)
-    let manifest = ModuleTests.manifest("1", handlers: DeployTests.handler("a", keys))
-    #expect(ManifestCheck(manifest, at: 8).refusals.count == 1)
   }
 }

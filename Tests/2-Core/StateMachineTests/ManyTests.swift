@@ -62,23 +62,6 @@ import Units
     #expect(node.send(.deleteSchedule, DeleteScheduleRequest(schedule: "one/s7")).isSuccess)
   }
 
-  /// Version 2 cancels what it knew at the deletion. A node that starts meanwhile must know the
-  /// same executions.
-  @Test func restartUnderVersion2CancelsTheSameExecutions() throws {
-    var node = SingleNode(version: 2)
-    _ = node.job("one")
-    for _ in 0..<2 {
-      let batch = EnqueueBatchRequest(
-        requests: Array(
-          repeating: EnqueueRequest(job: "one"), count: JobCancellation.maximum * 3 / 4))
-      #expect(node.send(.enqueueBatch, batch).isSuccess)
-    }
-    #expect(
-      node.send(.deleteJob, DeleteJobRequest(job: "one", liveExecutions: .cancel)).isSuccess)
-    #expect(node.machine.jobCancellations.first?.left.count ?? 0 > JobCancellation.maximum)
-    #expect(try node.reloaded().jobCancellations == node.machine.jobCancellations)
-  }
-
   /// Each entry cancels a few executions, the oldest first. A node that starts meanwhile continues
   /// in the same way.
   @Test func thousandsOfExecutionsAreCancelledInSteps() throws {

@@ -16,9 +16,8 @@ import Units
       ?? .none
   }
 
-  @Test(arguments: [2, 3])
-  func jobWithoutAModuleNeedsAWorkerThatNamesItsHandler(_ version: UInt32) throws {
-    var node = SingleNode(version: version)
+  @Test func jobWithoutAModuleNeedsAWorkerThatNamesItsHandler() throws {
+    var node = SingleNode()
     _ = node.job("open-ticket") { $0.handler = "open-ticket" }
     // The workers of nodes name `*`, which stands for every handler in a bundle.
     let wildcard = MatchingTests.session(&node, "n1", [HandlerName(name: "*")])

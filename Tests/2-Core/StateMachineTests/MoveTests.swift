@@ -71,9 +71,9 @@ import Units
     #expect(node.placeAll() == ["a@new"])
   }
 
-  @Test(arguments: [10, 11] as [UInt32], [false, true])
-  func newKeysWarnThatLiveExecutionsKeepTheirs(version: UInt32, isSet: Bool) throws {
-    var node = cluster(version: version)
+  @Test(arguments: [false, true])
+  func newKeysWarnThatLiveExecutionsKeepTheirs(isSet: Bool) throws {
+    var node = cluster()
     func warns(limit: UInt32, pointer: String) throws -> Bool {
       var job = Job(name: "a", handler: "a")
       job.concurrency.orEmpty.limitPerKey = limit
@@ -92,7 +92,7 @@ import Units
     ]
     for (limit, pointer, isNew) in changes {
       let found = try warns(limit: limit, pointer: pointer)
-      #expect(found == (isNew && version > 10))
+      #expect(found == isNew)
     }
   }
 
@@ -164,8 +164,9 @@ import Units
   @Test func nothingMovesBeforeVersion10ButTheNextChangeMovesIt() throws {
     var node = cluster(version: 9)
     _ = node.enqueue("a")
-    #expect(try move(&node, to: "new") == [] && node.placeAll() == [])
-    node.propose(.raiseVersion, RaiseVersionCommand(10).encoded())
+    try move(&node, to: "new")
+    #expect(node.placeAll() == [])
+    node.raiseVersion(to: 12)
     #expect(node.placeAll() == [])
     try move(&node, to: "")
     #expect(node.placeAll() == ["a@new"])

@@ -5,8 +5,8 @@ import Units
 @testable import StateMachine
 
 @Suite struct NameTests {
-  @Test(arguments: [UInt32(9), 10]) func capitalsAndColonsNeedVersion10(version: UInt32) {
-    var node = SingleNode(version: version)
+  @Test func namesMayHaveCapitalsAndColons() {
+    var node = SingleNode()
     let binding = Binding(principal: "p", role: .viewer, names: ["vm:*"])
     let outcomes = [
       node.job("syncInventory"), node.job("ETL"),
@@ -17,11 +17,11 @@ import Units
       node.listen(#""name":"onChange""#),
       node.listen(routes: #"{"name":"r","event":"vm:created"}"#),
     ]
-    for outcome in outcomes { #expect(outcome.isSuccess == (version == 10), "\(outcome)") }
+    for outcome in outcomes { #expect(outcome.isSuccess, "\(outcome)") }
     let likeID = node.job("0000000D80001")
     #expect(likeID.reason == .nameInvalid)
     for name in ["vm:", ":a", "a::b", "a.:b", "a:**:b", "a:b*"] {
-      #expect(Names.refuse(pattern: name, "", at: version) != nil, "\(name)")
+      #expect(Names.refuse(pattern: name, "") != nil, "\(name)")
     }
   }
 

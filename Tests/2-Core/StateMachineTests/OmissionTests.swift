@@ -72,12 +72,6 @@ import Units
     #expect(try problems().isEmpty)
   }
 
-  @Test mutating func version10RecordsNoLeftOutHost() throws {
-    node = SingleNode(version: 10)
-    try leaveOutHost()
-    #expect(node.records(.leftOutHosts).isEmpty)
-  }
-
   @Test(arguments: [nil, 2] as [Int64?])
   mutating func jobThatOnlySkipsItsWorkIsReported(successWithinDays: Int64?) throws {
     node = .notifying { $0.successWithin = successWithinDays.map { .hours(24 * $0) } }

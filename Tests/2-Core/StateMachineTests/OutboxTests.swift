@@ -88,10 +88,10 @@ import Units
 
   /// Receivers refuse, leaders die between sending and recording, and old results arrive late. A receiver
   /// that drops repeated ids hears of each change once.
-  @Test(arguments: Sample.oneIn(4, of: UInt64(1)...8), [UInt32(10), StateMachine.newestVersion])
-  func eachChangeArrivesOnce(seed: UInt64, version: UInt32) throws {
+  @Test(arguments: Sample.oneIn(4, of: UInt64(1)...8))
+  func eachChangeArrivesOnce(seed: UInt64) throws {
     var random = SeededGenerator(seed: seed)
-    var node = SingleNode.notifying(version: version)
+    var node = SingleNode.notifying()
     let policy = NotifyPolicy(
       to: [SingleNode.ops], longerThan: .seconds(5), startWithin: .seconds(5),
       successWithin: .seconds(20))
@@ -125,13 +125,11 @@ import Units
         if let old = received.suffix(isHeads ? 1 : 2).first { node.settleMessage(old) }
       }
     }
-    // From version 11 on, the recovery of an alternating job waits for a day.
-    if version > 10 {
-      for grant in running + node.startAll() {
-        if isFailing { node.fail(grant) } else { node.complete(grant) }
-      }
-      node.tick(after: .hours(25))
+    // The recovery of an alternating job waits for a day.
+    for grant in running + node.startAll() {
+      if isFailing { node.fail(grant) } else { node.complete(grant) }
     }
+    node.tick(after: .hours(25))
     while let message = node.sealMessage() {
       receive(message)
       node.settleMessage(message)
@@ -140,11 +138,7 @@ import Units
     let plain = all.filter { $0.job == "a" }
     #expect(changes > 3 && plain.last?.kind == (isFailing ? .failed : .recovered))
     #expect(all.reduce(0) { $0 + $1.count } == node.machine.notificationState.outboxes.lastSerial)
-    if version == 10 {
-      #expect(plain.reduce(0) { $0 + Int($1.count) } == changes)
-      #expect(all.reduce(0) { $0 + Int($1.count) } == node.alerts.count)
-    }
-    var neverRestarted = SingleNode(wantsAnswers: false, version: version)
+    var neverRestarted = SingleNode(wantsAnswers: false)
     for entry in node.log { neverRestarted.apply(entry: entry) }
     #expect(neverRestarted.machine.digest == node.machine.digest)
   }

@@ -15,8 +15,8 @@ import Units
       set { inbox.node = newValue }
     }
 
-    init(version: UInt32 = 12, job: Timeouts = Timeouts(), own: Timeouts? = nil) throws {
-      inbox = Inbox(version: version)
+    init(job: Timeouts = Timeouts(), own: Timeouts? = nil) throws {
+      inbox = Inbox(version: 12)
       let made = inbox.node.job("slow") {
         ($0.timeouts, $0.concurrency) = (job, Concurrency(limit: 1))
         ($0.timeouts.orEmpty.attempt, $0.notify) = (
@@ -63,11 +63,9 @@ import Units
     #expect(scene.node.machine.health(at: scene.node.clock).unhealthy.isEmpty)
   }
 
-  @Test(arguments: [(11, true), (12, false)] as [(UInt32, Bool)])
-  func lateResultIsATimeoutWithoutAnOverrun(version: UInt32, isReported: Bool) throws {
-    var scene = try Scene(version: version)
-    #expect(scene.grant.maxOverrun == (version == 12 ? .hours(1) : .zero))
-    if isReported { try scene.overrun() }
+  @Test func lateResultIsATimeoutWithoutAnOverrun() throws {
+    var scene = try Scene()
+    #expect(scene.grant.maxOverrun == .hours(1))
     scene.node.complete(scene.grant)
     #expect(scene.outcomes == [.timeout])
   }

@@ -9,7 +9,7 @@ import Units
   private static let second = #"{"event":"c.d","handler":"on.sh"}"#
 
   /// Only the leader has the cache, so any difference would make the nodes diverge.
-  @Test(arguments: [StateMachine.newestVersion, 3] as [UInt32])
+  @Test(arguments: [StateMachine.newestVersion, StateMachine.oldestVersion])
   func cacheChangesNoResultOfApply(parsedAt version: UInt32) {
     let job = #"{"name":"a","command":"true"}"#
     let manifests = [
@@ -31,7 +31,7 @@ import Units
   }
 
   @Test func cacheIsBounded() {
-    var machine = StateMachine()
+    var machine = SingleNode().machine
     for number in 0..<20 {
       machine.cache(ParsedManifest(ModuleTests.manifest("\(number)"), at: machine.version))
     }

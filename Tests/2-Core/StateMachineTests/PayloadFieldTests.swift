@@ -70,23 +70,4 @@ import Units
       ManifestCheck(wrong.manifest).refusals.map { ManifestCheck.pointer($0).suffix(9) }
         == ["els/0/key", "1/pointer", "els/2/key"])
   }
-
-  @Test(arguments: [3, 4, 5] as [UInt32])
-  func earlierVersionsRefuseThemAsTheyDid(version: UInt32) {
-    var node = SingleNode(version: version)
-    _ = node.job("b")
-    for path in ["payload_schema", "indexed_labels"] {
-      let outcome = node.send(.updateJob, UpdateJobRequest(job: Job(name: "b"), updateMask: [path]))
-      #expect(outcome == .refused(.notUpdatable(.job, path: path)))
-    }
-    let allowed = [
-      "name", "handler", "schedule", "timezone", "enabled", "description", "timeout", "retries",
-      "queue", "priority", "concurrency", "config", "resources",
-    ]
-    for key in ["payloadSchema", "indexedLabels"] {
-      let field = "manifest/capabilities/jobs/handlers/0/\(key)"
-      let outcome = node.send(.applyModule, Self.module(#","\#(key)":[]"#))
-      #expect(outcome == .refused(.unknownMember(field, allowed: allowed)))
-    }
-  }
 }

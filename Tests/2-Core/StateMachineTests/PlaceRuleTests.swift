@@ -174,7 +174,7 @@ import Units
 
   @Test(arguments: [(true, "a b"), (false, "b b")])
   func aRunKeepsItsRulesOnceItHasBegun(hasBegun: Bool, hosts: String) throws {
-    var bench = FlowBench(SingleNode(version: MachineVersion.v11.rawValue))
+    var bench = FlowBench(SingleNode(version: 11))
     bench.edition = nil
     try bench.define("plain")
     try bench.define("f", ["x=plain", "y:x"]) { $0.placement = Placement(required: "host = b") }

@@ -29,7 +29,6 @@ import Units
       job.name = name
       (header.kind, body) = (.updateJob, UpdateJobRequest(job: job, updateMask: [field]).encoded())
     case 1, 2:
-      // Machine version 8 rejects a mask that has the newer fields.
       let fields = random.below(2) == 0 ? ["priority", "concurrency"] : Self.edits.map(\.field)
       let reset = UpdateJobRequest(job: Job(name: name), updateMask: fields)
       (header.kind, body) = (.updateJob, reset.encoded())
@@ -68,7 +67,7 @@ import Units
   @Test(arguments: 1...4)
   func plainRequestsAndLeasesEqualGeneralOnes(seed: Int) {
     var random = SeededGenerator(seed: UInt64(seed))
-    var node = seed % 2 == 0 ? SingleNode.withTwoTeams() : SingleNode(version: UInt32(seed + 7))
+    var node = seed % 2 == 0 ? SingleNode.withTwoTeams() : SingleNode(version: seed == 1 ? 12 : 13)
     node.grant("runner", .runner)
     for name in ["a", "b"] { _ = node.job(name) }
     let sessions = [node.session("v", capacity: 100), node.session("w", capacity: 100)]

@@ -55,7 +55,7 @@ import Units
     var node = try RecoverTests.recovered(holds: false)
     node.tick(after: .hours(24 * 8))
     node.send(.publishEvents, PublishEventsRequest(events: [EventDraft(name: "new.one")]))
-    let commands = try KeepingTests.retain(&node)
+    let commands = node.clean()
     #expect(commands < 10)
     #expect(KeepingTests.count(node, [.event]) == 1)
     #expect(node.machine.firstEvent == node.machine.nextEvent - 1)

@@ -43,18 +43,12 @@ import Units
     #expect(name.allSatisfy { $0 == "ü" } && name.count > 100)
   }
 
-  /// No sentence is stored: neither of a refusal, nor of an attempt that the cluster ended, nor in an
-  /// answer.
+  /// No sentence is stored in an answer.
   @Test func noSentenceIsStored() throws {
-    // Later versions store no refusals.
-    var node = SingleNode(version: 10)
+    var node = SingleNode()
     #expect(node.job("a").isSuccess)
     let refused = node.send(.enqueue, EnqueueRequest(job: "none"), key: "1")
-    #expect(refused.reason == .notFound)
-    let answer = try #require(
-      node.output.changes.first { $0.key.first == Keys.Kind.answer.rawValue }?.value)
-    // The mark of a refusal, its number, what is missing, and the name.
-    #expect(answer == [2, 30, 1, 4] + Bytes("none".utf8))
+    #expect(refused.reason == .notFound && node.records(.answer).isEmpty)
 
     let made = node.send(.executeJob, ExecuteJobRequest(job: "a"), key: "2")
     #expect(made.message(Execution.self)?.waiting?.detail.isEmpty == false)

@@ -198,10 +198,10 @@ import Units
 
   /// Whatever is rejected, retried or reloaded, no notification is lost, and a pager never gets an older
   /// state after a newer one.
-  @Test(arguments: Sample.oneIn(4, of: UInt64(1)...8), [UInt32(10), StateMachine.newestVersion])
-  func rejectionsLoseNothingAndKeepTheOrder(seed: UInt64, version: UInt32) throws {
+  @Test(arguments: Sample.oneIn(4, of: UInt64(1)...8))
+  func rejectionsLoseNothingAndKeepTheOrder(seed: UInt64) throws {
     var random = SeededGenerator(seed: seed)
-    var node = SingleNode.notifying(version: version) { $0.to = ["pager"] }
+    var node = SingleNode.notifying { $0.to = ["pager"] }
     node.createChannel(NoticeChannel(name: "pager", url: "https://h", bodyTemplate: Self.pager))
     var (changes, received) = (0, [JobNotice]())
     for step in 0..<200 {

@@ -10,8 +10,8 @@ import Units
   private static let invalid = Failure(.invalidArgument, .fieldInvalid, "invalid")
 
   /// Starts an execution that has one retry.
-  private func start(version: UInt32 = StateMachine.newestVersion) throws -> (SingleNode, Grant) {
-    var node = SingleNode(version: version)
+  private func start() throws -> (SingleNode, Grant) {
+    var node = SingleNode()
     _ = node.job("a")
     _ = node.enqueue("a")
     let grants = node.dispatch([node.session()])
@@ -69,11 +69,11 @@ import Units
     #expect(details == [[], ["REPORT"]])
   }
 
-  enum FullQueue: CaseIterable { case own, sameWorker, tooSmall, otherWorker, version10 }
+  enum FullQueue: CaseIterable { case own, sameWorker, tooSmall, otherWorker }
 
   @Test(arguments: FullQueue.allCases, [false, true])
   func completionWaitsOnlyIfOthersCanMakeRoom(full: FullQueue, isPerKey: Bool) throws {
-    var node = SingleNode(version: full == .version10 ? 10 : StateMachine.newestVersion)
+    var node = SingleNode()
     let name = full == .own ? "default" : "next"
     _ = node.job("a")
     _ = node.job("b") { $0.queue = name }
@@ -85,7 +85,7 @@ import Units
     let request = EnqueueRequest(job: "b", fairnessKey: "k")
     if full != .tooSmall { node.send(.enqueue, request) }
     let outcome = node.complete(try #require(grants.first)) { $0.enqueues = [request, request] }
-    #expect(outcome.reason == (full == .otherWorker || full == .version10 ? .queueFull : nil))
+    #expect(outcome.reason == (full == .otherWorker ? .queueFull : nil))
     #expect(node.send(.enqueue, request).reason == .queueFull)
   }
 
@@ -141,16 +141,15 @@ import Units
     }
   }
 
-  @Test(arguments: [10, 11] as [UInt32])
-  func leaseThatKeepsBeingDroppedIsCounted(version: UInt32) throws {
-    var (node, grant) = try start(version: version)
+  @Test func leaseThatKeepsBeingDroppedIsCounted() throws {
+    var (node, grant) = try start()
     for _ in 0..<3 {
       drop(grant, &node)
       node.machine = try node.reloaded()
       grant = try next(after: grant, &node)
     }
     drop(grant, &node)
-    #expect(node.finished(grant.execution)?.reason == (version == 10 ? nil : "POISONED"))
+    #expect(node.finished(grant.execution)?.reason == "POISONED")
   }
 
   @Test func leaseKnowsTheLastAttemptAndTheResultLimit() throws {

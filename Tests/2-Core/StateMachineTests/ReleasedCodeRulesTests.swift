@@ -4,8 +4,8 @@ import Units
 
 @testable import StateMachine
 
-/// The changes to a job that require the right to apply its module, at machine versions 9 and 10. These
-/// versions are released, so a failure here means that an option in `proto/` must be restored.
+/// The changes to a job that require the right to apply its module. Machine version 12 is released, so a
+/// failure here means that an option in `proto/` must be restored.
 @Suite struct ReleasedCodeRulesTests {
   private typealias Edit = (inout Job) -> Void
 
@@ -18,7 +18,7 @@ import Units
 
   /// Returns the versions at which the change requires the right.
   private func versions(from old: Job, to new: Job) -> [UInt32] {
-    [8, 9, 10].filter { !SingleNode(version: $0).machine.codeItems(from: old, to: new).isEmpty }
+    [12, 13].filter { !SingleNode(version: $0).machine.codeItems(from: old, to: new).isEmpty }
   }
 
   /// Checks each edit and its reversal on each job.
@@ -27,7 +27,7 @@ import Units
       for old in guarded + free {
         var new = old
         edit(&new)
-        let expected: [UInt32] = guarded.contains(old) ? [9, 10] : []
+        let expected: [UInt32] = guarded.contains(old) ? [12, 13] : []
         #expect(versions(from: old, to: new) == expected, "edit \(index) of \(old.json)")
         #expect(versions(from: new, to: old) == expected, "reversal \(index) of \(old.json)")
       }
@@ -81,14 +81,15 @@ import Units
       (Job(masking: MaskingPolicy(rules: ["a"])), Job()),
     ]
     for (strong, weak) in pairs {
-      #expect(versions(from: strong, to: weak) == [9, 10], "\(strong.json) \(weak.json)")
+      #expect(versions(from: strong, to: weak) == [12, 13], "\(strong.json) \(weak.json)")
       #expect(versions(from: weak, to: strong) == [], "\(strong.json) \(weak.json)")
     }
   }
 
-  @Test func parametersAreGuardedFromVersion10() {
+  @Test func parametersAreGuarded() {
     let job = Job(payloadSchema: Bytes(#"{"properties":{"p":{"x-variable":true}}}"#.utf8))
-    #expect(versions(from: Job(), to: job) == [10] && versions(from: job, to: Job()) == [10])
+    #expect(
+      versions(from: Job(), to: job) == [12, 13] && versions(from: job, to: Job()) == [12, 13])
   }
 
   @Test func allOtherFieldsAreFree() {

@@ -78,16 +78,14 @@ import Units
     #expect(job.codedWarnings.contains { $0.message.contains("not a parameter") } == warns)
   }
 
-  @Test(arguments: [MachineVersion.v11, .v12])
-  mutating func onlyAUsersDiscardIsADismissal(version: MachineVersion) throws {
-    node = SingleNode(version: version.rawValue)
+  @Test mutating func onlyAUsersDiscardIsADismissal() throws {
     node.singleTryJobs("a")
     _ = node.session()
     let (requeued, discarded) = (try fail(), try fail())
     node.cancel(node.repeatFlow(requeued).id)
     _ = try node.runToEnd(OperationSpec(.discard, where: "job = a"))
     try node.expectSameAfterRestart()
-    #expect(try dismissed() == (version == .v12 ? [discarded.text] : []))
+    #expect(try dismissed() == [discarded.text])
     #expect(node.repeatFlow(discarded).id != nil)
     #expect(try dismissed() == [])
   }

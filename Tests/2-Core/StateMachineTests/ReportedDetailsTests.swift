@@ -4,12 +4,10 @@ import Units
 
 @testable import StateMachine
 
-/// The reasons, notes and figures of requests are kept from machine version 9 on, and not before.
+/// The reasons, notes and statistics of requests are kept.
 @Suite struct ReportedDetailsTests {
-  private static let versions = [MachineVersion.v9.rawValue - 1, StateMachine.newestVersion]
-
-  private func running(_ version: UInt32) throws -> (SingleNode, Grant) {
-    var node = SingleNode(version: version)
+  private func running() throws -> (SingleNode, Grant) {
+    var node = SingleNode()
     _ = node.job("a")
     _ = node.enqueue("a")
     let handler = HandlerName(name: "run", version: "2.1", bundle: "b0")
@@ -31,8 +29,8 @@ import Units
     return events.map { String(decoding: $0.payload, as: UTF8.self) }.joined()
   }
 
-  @Test(arguments: versions) func failureKeepsItsReport(version: UInt32) throws {
-    var (node, grant) = try running(version)
+  @Test func failureKeepsItsReport() throws {
+    var (node, grant) = try running()
     let report = AttemptReport(
       duration: .seconds(3), cpuTime: .seconds(2), peakMemoryBytes: 7,
       unenforced: Array(repeating: String(repeating: "x", count: 300), count: 20), logBytes: 5,
@@ -43,10 +41,6 @@ import Units
     node.send(.fail, FailExecutionRequest(fail: fail), session: grant.session)
     let attempt = try #require(shown(grant.execution, node).attempts.first)
     #expect(attempt.exitCode == 137)
-    guard version >= .v9 else {
-      #expect(attempt.signal == 0 && attempt.cpuTime == nil && attempt.handlerVersion.isEmpty)
-      return
-    }
     #expect(attempt.signal == 9 && attempt.reason == "KILLED" && attempt.handlerVersion == "2.1")
     #expect(attempt.handlerDuration == .seconds(3) && attempt.cpuTime == .seconds(2))
     #expect(attempt.peakMemoryBytes == 7 && attempt.logBytes == 5 && attempt.logDroppedBytes == 1)
@@ -54,9 +48,9 @@ import Units
     try node.expectSameAfterRestart()
   }
 
-  @Test(arguments: versions) func firstReasonOfACancelStays(version: UInt32) throws {
-    var (node, grant) = try running(version)
-    let expected = version >= .v9 ? "wrong rack" : ""
+  @Test func firstReasonOfACancelStays() throws {
+    var (node, grant) = try running()
+    let expected = "wrong rack"
     for reason in ["", "wrong rack", "later"] {
       node.send(
         .cancelExecution, CancelExecutionRequest(execution: grant.execution.text, reason: reason))
@@ -65,22 +59,22 @@ import Units
     #expect(try node.reloaded().cancelNote(of: grant.execution) ?? "" == expected)
     node.fail(grant, .cancelled)
     #expect(try shown(grant.execution, node).cancelReason == expected)
-    #expect(payloads("execution.cancelled", node).contains("wrong rack") == (version >= .v9))
+    #expect(payloads("execution.cancelled", node).contains("wrong rack"))
   }
 
-  @Test(arguments: versions) func cancelAfterTheTimeoutEndsTheRetries(version: UInt32) throws {
-    var (node, grant) = try running(version)
+  @Test func cancelAfterTheTimeoutEndsTheRetries() throws {
+    var (node, grant) = try running()
     node.tick(after: grant.timeout + .seconds(1))
     node.send(.cancelExecution, CancelExecutionRequest(execution: grant.execution.text))
     try node.expectSameAfterRestart()
     node.fail(grant, .timeout)
     let execution = try shown(grant.execution, node)
-    #expect(execution.state == (version >= .v9 ? .cancelled : .delayed))
+    #expect(execution.state == .cancelled)
     #expect(execution.attempts.map(\.outcome) == [.timeout])
   }
 
   @Test func secondDrainChangesWhatItNames() throws {
-    var (node, grant) = try running(StateMachine.newestVersion)
+    var (node, grant) = try running()
     node.send(.drainWorker, DrainWorkerRequest(worker: "w", note: "new disk"))
     let second = node.send(.drainWorker, DrainWorkerRequest(worker: "w", deadline: .seconds(60)))
     let worker = try #require(second.message(Worker.self))
@@ -93,12 +87,11 @@ import Units
     #expect(resumed.message(Worker.self)?.drain == nil)
   }
 
-  @Test(arguments: versions) func closeGivesItsReasonToItsAttempts(version: UInt32) throws {
-    var (node, grant) = try running(version)
+  @Test func closeGivesItsReasonToItsAttempts() throws {
+    var (node, grant) = try running()
     node.send(.closeSession, CloseSessionRequest(reason: "reboot"), session: grant.session)
-    let isKept = version >= .v9
-    #expect(try shown(grant.execution, node).attempts.map(\.reason) == [isKept ? "reboot" : ""])
-    #expect(payloads("worker.disconnected", node).contains("reboot") == isKept)
+    #expect(try shown(grant.execution, node).attempts.map(\.reason) == ["reboot"])
+    #expect(payloads("worker.disconnected", node).contains("reboot"))
   }
 
   @Test func auditEventHasTheNote() throws {
@@ -109,8 +102,8 @@ import Units
     #expect(command?.records.map { $0.message(.none).note } == ["new disk", ""])
   }
 
-  @Test(arguments: versions) func disabledJobHasNoNextRun(version: UInt32) throws {
-    var node = SingleNode(version: version)
+  @Test func disabledJobHasNoNextRun() throws {
+    var node = SingleNode()
     _ = node.job("a") { $0.schedule = "0 2 * * *" }
     let schedule = try #require(node.machine.schedule(named: "a/default"))
     let due = NextDue(
@@ -120,11 +113,11 @@ import Units
       .setNextDue, NextDueCommand(zones: node.machine.zones.hash, items: [due]).encoded())
     #expect(node.shownJob("a")?.nextRunTime != nil)
     node.send(.disableJob, DisableJobRequest(job: "a"))
-    #expect((node.shownJob("a")?.nextRunTime == nil) == (version >= .v9))
+    #expect(node.shownJob("a")?.nextRunTime == nil)
   }
 
-  @Test(arguments: versions) func nobodyPassesForTheRuntime(version: UInt32) throws {
-    var node = SingleNode(version: version)
+  @Test func nobodyPassesForTheRuntime() throws {
+    var node = SingleNode()
     let listeners = [("own", "execution.failed"), ("family", "execution.*"), ("all", "*.failed")]
       .map { #"{"name":"\#($0)","event":"\#($1)","handler":"a.sh"}"# }
     _ = DeployTests.deploy(&node, "1.0.0", listeners: listeners.joined(separator: ","))
@@ -134,11 +127,10 @@ import Units
       let ids = answer.message(PublishEventsResponse.self)?.items.first?.executions ?? []
       return ids.compactMap { RecordID(text: $0).flatMap(node.machine.liveExecution)?.job }.sorted()
     }
-    let isGuarded = version >= .v9
-    #expect(started(by: "execution.failed") == (isGuarded ? ["all"] : ["all", "family", "own"]))
+    #expect(started(by: "execution.failed") == ["all"])
     #expect(started(by: "execution.reviewed") == ["family"])
-    #expect(payloads("listener.stopped", node).contains("NOT_FROM_RUNTIME") == isGuarded)
+    #expect(payloads("listener.stopped", node).contains("NOT_FROM_RUNTIME"))
     let page = node.query(.listEvents, ListEventsRequest(name: "execution.failed"))
-    #expect(page.message(ListEventsResponse.self)?.events.map(\.system) == [!isGuarded])
+    #expect(page.message(ListEventsResponse.self)?.events.map(\.system) == [false])
   }
 }

@@ -19,9 +19,9 @@ import Units
     #expect(try node.runRound() == (failing.contains("a") && !stops ? ["a"] : []))
   }
 
-  @Test(arguments: [Execution.ChildPolicy.continue, .failParent], [UInt32(11), 12])
-  func hostsOfAFleetRunAreRequeuedOneByOne(policy: Execution.ChildPolicy, version: UInt32) throws {
-    var node = SingleNode(version: version)
+  @Test(arguments: [Execution.ChildPolicy.continue, .failParent])
+  func hostsOfAFleetRunAreRequeuedOneByOne(policy: Execution.ChildPolicy) throws {
+    var node = SingleNode(version: 12)
     let hosts = (10..<23).map { "h\($0)" }
     for host in hosts { node.worker(on: host) }
     node.singleTryJobs("patch") { ($0.target, $0.childPolicy) = (Target(mode: .all), policy) }
@@ -33,7 +33,6 @@ import Units
       return try node.runRound()
     }
     #expect(try requeue(["h10"]) == [])
-    guard version > 11 else { return #expect(try requeue(["h22"]) == []) }
     #expect(try requeue(["h22"]) == ["h22"])
     #expect(node.executionIDs(where: "dead_letter = true")?.count == 1)
     #expect(try requeue(["h22"]) == [])

@@ -150,14 +150,4 @@ import Units
     try node.runToEnd(OperationSpec(discards ? .discard : .requeue, where: "job = a"))
     #expect(try views() == [false, false, false])
   }
-
-  @Test func commandStaysReadableForOlderBuilds() throws {
-    var node = SingleNode(version: MachineVersion.v8.rawValue)
-    _ = node.job("a")
-    let id = try node.newExecution("a")
-    node.send(.cancelExecution, CancelExecutionRequest(execution: id.text))
-    #expect(RequeueCommand(sources: [try KeepingTests.source(node, id)]).encoded().first == 1)
-    let operation = try node.start(OperationSpec(.requeue, where: "job = a"))
-    #expect(node.nextStep(of: operation)?.first == 1)
-  }
 }

@@ -244,7 +244,7 @@ import Units
     node.worker(on: "h1")
     create(["pay", "unlock always", "mail:unlock always"])
     let (failed, completed) = (try run(failing: ["unlock"]), try run())
-    node.propose(.raiseVersion, RaiseVersionCommand(11).encoded())
+    node.raiseVersion(to: 12)
     #expect(try requeue(failed) == ["unlock:unfinished", "unlock"])
     #expect(try request(completed, from: "mail").failure?.code == .failedPrecondition)
   }

@@ -213,11 +213,11 @@ import Units
   }
 
   @Test func historyFromBeforeTheUpgradeIsCountedAndRemoved() throws {
-    var node = SingleNode(version: MachineVersion.v8.rawValue)
+    var node = SingleNode(version: 8)
     node.job("a", retention: nil)
     let old = try (0..<12).map { _ in try node.run("a", payload: 5_000, log: [100]) }
     let waiting = try node.newExecution("a") { $0.payload = Bytes("[1,2,3]".utf8) }
-    #expect(node.clean() == 0 && !node.machine.ledger.isOpen)
+    #expect(!node.machine.ledger.isOpen)
     node.propose(.raiseVersion, RaiseVersionCommand(StateMachine.newestVersion).encoded())
     #expect(RetentionPlanner.isUrgent(node.machine))
     var planner = RetentionPlanner()
@@ -273,9 +273,8 @@ import Units
     #expect(node.history == [id])
   }
 
-  @Test(arguments: [MachineVersion.v8.rawValue, StateMachine.newestVersion])
-  func heldClusterDeletesNothing(version: UInt32) throws {
-    var node = SingleNode(version: version)
+  @Test func heldClusterDeletesNothing() throws {
+    var node = SingleNode()
     node.clean()
     node.job("a", retention: nil)
     for _ in 0..<5 { try node.run("a") }

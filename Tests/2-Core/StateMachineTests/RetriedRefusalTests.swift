@@ -22,13 +22,12 @@ import Units
     #expect(node.send(.enqueue, request, key: "k").isDeferred, "the success is the stored answer")
   }
 
-  @Test(arguments: [10, 11] as [UInt32])
-  func otherRefusalsAreStoredOnlyUpToVersion10(version: UInt32) {
-    var node = SingleNode(version: version)
+  @Test func otherRefusalsAreNotStored() {
+    var node = SingleNode()
     let request = EnqueueRequest(job: "one", payload: Bytes("{}".utf8))
     #expect(node.send(.enqueue, request, key: "k").reason == .notFound)
     _ = node.job("one")
-    #expect(node.send(.enqueue, request, key: "k").isSuccess == (version == 11))
+    #expect(node.send(.enqueue, request, key: "k").isSuccess)
     #expect(node.send(.enqueue, request, key: "k").isDeferred)
   }
 }

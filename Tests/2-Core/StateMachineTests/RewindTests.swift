@@ -1,3 +1,4 @@
+import Conversion
 import Messages
 import ReleasedLog
 import TestKit
@@ -133,14 +134,16 @@ import Units
       oneIn: 8, of: RecordedLogs.names(of: "0.4.0").filter { !$0.contains("requests") }))
   func memoryMatchesTheRecordsAfterARewindOfAnOldState(name: String) throws {
     let entries = try RecordedLogs.read(name).entries
-    var node = SingleNode(wantsAnswers: false, version: StateMachine.firstVersion)
+    var node = SingleNode(wantsAnswers: false)
+    var converter = Converter(StateMachine(), cluster: "c1")
     for (number, entry) in entries.enumerated() {
       node.output.removeAll()
-      entry.apply(to: &node.machine, into: &node.output)
+      converter.apply(index: entry.index, term: entry.term, batch: entry.batch, into: &node.output)
       for change in node.output.changes { node.store[change.key] = change.value }
       guard (number + 1) % (entries.count / 6) == 0 else { continue }
       var copy = node
-      (copy.clock, copy.term) = (node.machine.time, node.machine.term)
+      copy.machine = converter.machine
+      (copy.clock, copy.term) = (copy.machine.time, copy.machine.term)
       copy.propose(.raiseVersion, RaiseVersionCommand(StateMachine.newestVersion).encoded())
       try copy.rewind(by: number % 2 == 0 ? error : .seconds(2))
       var restarted = copy

@@ -106,8 +106,13 @@ import Units
 
   @Test func runFromBeforeTheUpgradeKeepsTheWorkersKey() throws {
     var node = scheduled(version: 10)
+    // The workers of that release ignore the key.
+    let old = node.worker(on: "old") {
+      $0.capabilities?.features = [LauncherName.feature(of: "http")]
+    }
     fire(&node)
-    node.propose(.raiseVersion, RaiseVersionCommand(11).encoded())
+    node.raiseVersion(to: 12)
+    node.send(.closeSession, CloseSessionRequest(session: old.text), session: old)
     #expect(try keys(&node) == ["call": [""]])
     node.fireSchedule()
     #expect(try keys(&node)["call"]?.first?.count == 32)

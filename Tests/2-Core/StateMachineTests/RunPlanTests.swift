@@ -226,11 +226,4 @@ import Units
     update(&node, "placement") { ($0.name, $0.placement) = ("last", Placement(required: "a = b")) }
     #expect(node.apply([approve(id, shown)])[0].reason == .versionMismatch)
   }
-
-  @Test func planHasNoFingerprintBeforeMachineVersion10() throws {
-    var node = SingleNode(version: 9)
-    _ = node.job("wipe") { $0.approval = Approval(by: .operator) }
-    let shown = try plan(node.enqueue("wipe"), node)
-    #expect(shown.parts.map(\.handler) == ["run"] && shown.fingerprint == "")
-  }
 }

@@ -1,3 +1,4 @@
+import Conversion
 import Foundation
 import Messages
 import ReleasedLog
@@ -16,14 +17,11 @@ import Units
     let first = logs.filter { $0.contains("requests") || $0.contains("operations") }
     for name in first + logs.filter({ !first.contains($0) })
     where !wanted.isSubset(of: events.map(\.name)) {
-      var (machine, output) = (StateMachine(), ApplyOutput(wantsAnswers: false))
+      var converter = Converter(StateMachine(), cluster: "c1")
+      var output = ApplyOutput(wantsAnswers: false)
       for entry in try RecordedLogs.read(name).entries {
         output.removeAll()
-        guard let batch = entry.batch else {
-          machine.advance(index: entry.index, term: entry.term)
-          continue
-        }
-        machine.apply(index: entry.index, term: entry.term, batch: batch, into: &output)
+        converter.apply(index: entry.index, term: entry.term, batch: entry.batch, into: &output)
         events += output.changes.filter { $0.key.first == Keys.Kind.event.rawValue }
           .compactMap { EventRecord(offset: 0, $0.value ?? []) }
       }

@@ -10,7 +10,8 @@ import Units
   private var letters: [RecordID] { node.machine.deadLetters.sorted().map(\.id) }
 
   private mutating func found(at version: UInt32) {
-    node.propose(.raiseVersion, RaiseVersionCommand(version).encoded())
+    if version < StateMachine.oldestVersion { node = SingleNode(version: version) }
+    node.raiseVersion(to: version)
     node.clean()
     _ = node.session()
     node.job("a", notify: nil, schedule: "* * * * *")
@@ -30,7 +31,7 @@ import Units
   }
 
   @Test mutating func newClusterKeepsTheNewestScheduledRunsAndAllOthers() throws {
-    found(at: 11)
+    found(at: 13)
     node.runOnce(succeeds: false)
     let manual = letters
     var scheduled = failScheduledRuns(11)
@@ -54,9 +55,9 @@ import Units
     #expect(letters == failed)
   }
 
-  @Test(arguments: [("load $CARILLON_DUE", 12, 2), ("load $CARILLON_DUE", 11, 0), ("load", 12, 0)])
-  mutating func aRequeueCostsNoOtherDate(command: String, version: UInt32, later: Int) throws {
-    found(at: version)
+  @Test(arguments: [("load $CARILLON_DUE", 2), ("load", 0)])
+  mutating func aRequeueCostsNoOtherDate(command: String, later: Int) throws {
+    found(at: 12)
     node.edit("a", "handler", "command") { $0.command = command }
     _ = node.worker(on: "a")
     _ = failScheduledRuns(1)
@@ -84,7 +85,7 @@ import Units
   @Test mutating func upgradedClusterDiscardsNothingUntilItOptsIn() throws {
     found(at: 10)
     let earlier = failScheduledRuns(2)
-    node.propose(.raiseVersion, RaiseVersionCommand(11).encoded())
+    node.raiseVersion(to: 12)
     #expect(node.send(.updateSettings, UpdateSettingsRequest(settings: Settings())).isSuccess)
     let later = failScheduledRuns(11)
     #expect(letters == earlier + later)

@@ -101,11 +101,10 @@ import Units
     #expect(try node.runToEnd() == (isBackfill ? "build" : "build | mail"))
   }
 
-  @Test(arguments: [(UInt32(11), true), (12, false)])
-  func nothingFollowsWithoutAScheduleOrUnderVersion11(version: UInt32, isScheduled: Bool) throws {
-    var node = SingleNode.backfilling(version: version)
+  @Test func nothingFollowsWithoutASchedule() throws {
+    var node = SingleNode.backfilling()
     node.listen()
-    if isScheduled { node.fire(node.machine.allSchedules[0].id) } else { _ = node.enqueue("a") }
+    _ = node.enqueue("a")
     node.complete(try #require(node.startAll().first)) { $0.events = [EventDraft(name: "vm.up")] }
     let grant = try #require(node.startAll().first)
     #expect(node.storedExecution(grant.execution.text).due == nil)

@@ -17,7 +17,7 @@ import Units
     for name in ["a", "b", "c"] { job(name) }
     var grants: [Grant] = []
     for round in 0..<420 {
-      if round == 80 { node.propose(.raiseVersion, RaiseVersionCommand(6).encoded()) }
+      if round == 80 { node.raiseVersion(to: 12) }
       if round == 160 { job("d", [IndexedLabel(key: "vm", pointer: "/vm")]) }
       if round == 50 || round == 240 {
         let name = round == 50 ? "c" : "b"
@@ -141,6 +141,7 @@ import Units
 
   @Test func retentionLeavesNothingInTheIndexes() throws {
     var node = SingleNode()
+    node.set(Retention(keepLast: 0))
     _ = node.job("a") { $0.indexedLabels = [IndexedLabel(key: "vm")] }
     let session = node.session()
     for _ in 0..<2 {
@@ -151,27 +152,19 @@ import Units
     let kinds = [Keys.Kind.byState, .byLabel, .outcomes].map(\.rawValue)
     #expect(kinds.map { kind in node.store.keys.count { $0.first == kind } } == [2, 2, 2])
     node.tick(after: .hours(24 * 8))
-    guard case .success(let command) = node.query(Query(.retention, [])) else {
-      return #expect(Bool(false))
-    }
-    node.propose(.retain, command)
+    node.clean()
     #expect(!node.store.keys.contains { kinds.contains($0[0]) })
   }
 
-  @Test func tokenIsRefusedByOtherListsAndOutlastsTheUpgrade() throws {
-    var node = SingleNode(version: 5)
+  @Test func tokenIsRefusedByOtherLists() throws {
+    var node = SingleNode()
     for name in ["a", "b"] { _ = node.job(name) }
     func token() -> String {
       node.query(.listJobs, ListJobsRequest(pageSize: 1)).message(ListJobsResponse.self)?
         .nextPageToken ?? ""
     }
-    let old = token()
-    node.propose(.raiseVersion, RaiseVersionCommand(6).encoded())
-    for token in [old, token()] {
-      let page = node.query(.listJobs, ListJobsRequest(pageToken: token)).message(
-        ListJobsResponse.self)
-      #expect(page?.jobs.map(\.name) == ["a"])
-    }
+    let page = node.query(.listJobs, ListJobsRequest(pageToken: token()))
+    #expect(page.message(ListJobsResponse.self)?.jobs.map(\.name) == ["a"])
     for kind in [
       QueryKind.listSchedules, .listQueues, .listModules, .listExecutions, .listOperations,
     ] {

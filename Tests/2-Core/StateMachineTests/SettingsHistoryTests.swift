@@ -5,12 +5,14 @@ import Units
 @testable import StateMachine
 
 @Suite struct SettingsHistoryTests {
-  @Test(arguments: [(9, 0, 1), (9, 6, 7), (9, 130, 101), (8, 6, 1)] as [(UInt32, Int, Int)])
-  func pagesHaveTheNewestVersions(version: UInt32, changes: Int, kept: Int) throws {
-    var node = SingleNode(version: version)
+  @Test(arguments: [(0, 1), (6, 7), (130, 101)])
+  func pagesHaveTheNewestVersions(changes: Int, kept: Int) throws {
+    var node = SingleNode()
     let depths = (0...changes).map { UInt32(32 + $0) }
     for depth in depths {
-      node.send(.updateSettings, UpdateSettingsRequest(settings: Settings(chainDepth: depth)))
+      node.send(
+        .updateSettings,
+        UpdateSettingsRequest(settings: Settings(chainDepth: depth), updateMask: ["chain_depth"]))
     }
     var request = ListSettingsHistoryRequest(pageSize: 7)
     var found: [UInt32] = []

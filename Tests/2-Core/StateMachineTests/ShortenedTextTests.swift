@@ -7,9 +7,8 @@ import Units
 /// Where a character ends depends on the toolchain's Unicode tables, so apply must not ask for it.
 @Suite struct ShortenedTextTests {
   /// The last letter just fits, and the accent on it does not.
-  @Test(arguments: [(3, 8_191), (4, 8_192)] as [(UInt32, Int)])
-  func longErrorIsTruncatedBetweenScalars(version: UInt32, length: Int) throws {
-    var node = SingleNode(version: version)
+  @Test func longErrorIsTruncatedBetweenScalars() throws {
+    var node = SingleNode()
     _ = node.job("a") { $0.retry = RetryPolicy(retries: 0) }
     let id = try node.newExecution("a")
     let session = node.session()
@@ -18,7 +17,7 @@ import Units
     let report = Fail(
       execution: grant.execution.text, token: grant.token.rawValue, error: error, outcome: .failed)
     #expect(node.send(.fail, FailExecutionRequest(fail: report), session: session).isSuccess)
-    #expect(node.finished(id)?.last.error.utf8.count == length)
+    #expect(node.finished(id)?.last.error.utf8.count == 8_192)
   }
 
   @Test func onlyTheLeaderTruncatesAProblem() {

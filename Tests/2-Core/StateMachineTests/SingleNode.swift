@@ -1,3 +1,4 @@
+import Conversion
 import Glibc
 import Messages
 import Testing
@@ -48,8 +49,11 @@ struct SingleNode {
   /// Whether the leader's decisions about alerts follow each entry at once.
   var decidesAlerts = true
   private var generator: SeededGenerator
+  /// Applies the entries of machine versions that this build no longer runs.
+  var converter: Converter?
 
-  /// - Parameter version: the machine version that applies from the first entry on.
+  /// - Parameter version: the machine version that applies from the first entry on. The entries of an
+  ///   old version pass through `Converter`, which gives a test the state of an upgraded cluster.
   init(
     seed: UInt64 = 1, wantsAnswers: Bool = true, version: UInt32 = StateMachine.newestVersion
   ) {
@@ -68,7 +72,7 @@ struct SingleNode {
     for command in commands { batch.append(command) }
     batch.stamp(time: clock, seed: generator.next(), takesSmallStep: takesSmallStep)
     let outcomes = apply(entry: batch.bytes)
-    if decidesAlerts, machine.time == clock, machine.undecidedAlerts > 0 {
+    if decidesAlerts, !machine.needsConversion, machine.time == clock, machine.undecidedAlerts > 0 {
       let own = output
       decidesAlerts = false
       while let command = alertDecisions() { apply([command], after: .microseconds(1)) }
@@ -81,7 +85,14 @@ struct SingleNode {
   mutating func apply(entry: Bytes) -> [CommandOutcome] {
     log.append(entry)
     output.removeAll()
-    machine.apply(index: machine.index.next(), term: term, batch: entry, into: &output)
+    if machine.needsConversion(toApply: entry) {
+      var converter = converter ?? Converter(machine, cluster: "")
+      converter.machine = machine
+      converter.apply(index: machine.index.next(), term: term, batch: entry, into: &output)
+      (machine, self.converter) = (converter.machine, converter)
+    } else {
+      machine.apply(index: machine.index.next(), term: term, batch: entry, into: &output)
+    }
     for change in output.changes {
       if change.isFresh {
         #expect(store[change.key] == nil, "a fresh key was there: \(change.key)")
@@ -120,6 +131,10 @@ struct SingleNode {
   }
 
   // MARK: Shorthands
+
+  mutating func raiseVersion(to version: UInt32) {
+    propose(.raiseVersion, RaiseVersionCommand(version).encoded())
+  }
 
   mutating func job(_ name: String, _ change: (inout Job) -> Void = { _ in }) -> CommandOutcome {
     var job = Job(name: name, handler: "run")

@@ -7,8 +7,8 @@ import Units
 /// How the history of skipped due times is stored. `SchedulerTests` has what goes into it.
 @Suite struct SkipHistoryTests {
   /// A schedule that is due each second, and skips every other due time on request.
-  private func node(skips: Int, version: UInt32 = StateMachine.newestVersion) -> SingleNode {
-    var node = SingleNode(version: version)
+  private func node(skips: Int) -> SingleNode {
+    var node = SingleNode()
     _ = node.job("a") { $0.schedule = "* * * * * *" }
     var schedule: ScheduleState { node.machine.allSchedules[0] }
     let first = NextDue(
@@ -50,12 +50,6 @@ import Units
       node.send(.deleteSchedule, DeleteScheduleRequest(schedule: "a"))
     }
     #expect(records(node) == 0)
-  }
-
-  @Test func olderVersionStoresNone() {
-    let node = node(skips: 4, version: 6)
-    #expect(node.machine.allSchedules[0].skipped == 4)
-    #expect(node.machine.allSchedules[0].skips == nil && records(node) == 0)
   }
 
   @Test func listNeedsASchedule() {

@@ -16,8 +16,8 @@ import Units
     return grant.execution.text
   }
 
-  private func node(version: UInt32 = StateMachine.newestVersion) -> SingleNode {
-    var node = SingleNode(version: version)
+  private func node() -> SingleNode {
+    var node = SingleNode()
     for name in ["a", "b"] { _ = node.job(name) { $0.retry = RetryPolicy(retries: 0) } }
     _ = node.session()
     return node
@@ -60,13 +60,5 @@ import Units
       minutes("a") == [[0, 1, 0], [120, 1, 0], [121, 1, 0]] && minutes("b") == [[0, 0, 1]])
     node.tick(after: .hours(23))
     #expect(minutes() == [[120, 1, 0], [121, 1, 0]] && minutes("b") == [] && minutes("c") == nil)
-  }
-
-  @Test func earlierMachineVersionsStoreNeitherFiguresNorIndexes() throws {
-    var node = node(version: 5)
-    for _ in 0..<2 { try run(&node, "a", seconds: 60) }
-    #expect(node.query(.getJob, GetJobRequest(job: "a")).message(Job.self)?.lastSuccess == nil)
-    #expect(
-      !node.store.keys.contains { [Keys.Kind.byState, .outcomes].map(\.rawValue).contains($0[0]) })
   }
 }

@@ -68,13 +68,11 @@ import Units
     ("steps", #""parallel":0"#), ("steps", #""timeout":"1s""#), ("steps", #""retries":0"#),
     ("target", #""canary":1"#), ("target", #""wavePercent":5"#), ("target", #""wave":"5%""#),
   ])
-  func version9RejectsTheNewKeys(object: String, member: String) {
+  func manifestAcceptsTheKeysOfStepsAndTargets(object: String, member: String) {
     let keys =
       object == "steps"
       ? #""steps":[{"name":"a",\#(member)}]"# : #""command":"x","target":{\#(member)}"#
-    let key = member.dropFirst().prefix { $0 != "\"" }
     #expect(places(keys) == [])
-    #expect(places(keys, at: 9) == [object == "steps" ? "steps/0/\(key)" : "target/\(key)"])
   }
 
   @Test(arguments: [

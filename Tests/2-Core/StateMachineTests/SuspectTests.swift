@@ -48,9 +48,8 @@ import Units
     #expect(node.finished(culprit)?.reason == "POISONED")
   }
 
-  @Test(arguments: [(UInt32(9), [4, 4, 4, 0]), (UInt32(10), [4, 4, 1, 1])])
-  mutating func oneLossDelaysNothing(version: UInt32, granted: [Int]) {
-    node = SingleNode(version: version)
+  @Test mutating func oneLossDelaysNothing() {
+    let granted = [4, 4, 1, 1]
     _ = enqueue(4)
     let counts = granted.map { _ in crash() }
     #expect(counts == granted)

@@ -99,8 +99,8 @@ import Units
 
   @Test func tokenOfAnEarlierReleaseIsRenewedAfterTheUpgrade() {
     var node = makeNode(version: 9)
-    #expect(!renews(&node, after: Self.days(20)) && listed(node)?.renewable == false)
-    node.machine.version = 10
+    node.tick(after: Self.days(20))
+    node.raiseVersion(to: 12)
     #expect(renews(&node, after: .seconds(1)))
   }
 }

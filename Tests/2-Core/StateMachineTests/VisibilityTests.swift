@@ -87,7 +87,7 @@ import Units
     case .listJobs, .summarizeJobs, .listQueues, .listEvents, .listModules, .listWorkers,
       .getWorker, .eventRange,
       .storedEvents, .knownKeys,
-      .keyedAnswer, .getBundle, .bundleChunk, .getSettings, .listSettingsHistory, .retention,
+      .keyedAnswer, .getBundle, .bundleChunk, .getSettings, .listSettingsHistory,
       .listTokens, .listBindings, .getIssuer, .listIssuers,
       .listAudit, .unmaskedAudit, .logSurvey, .listFreezes, .barrier, .weeklySummary:
       []

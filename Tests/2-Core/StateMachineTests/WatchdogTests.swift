@@ -61,6 +61,8 @@ private struct WatchedNode {
   }
 
   mutating func examine() {
+    // No leader runs during a conversion.
+    guard !node.machine.needsConversion else { return }
     guard let command = watchdog.examine(node.machine, at: node.clock) else { return }
     _ = node.apply([command])
     verdicts += 1
@@ -250,7 +252,7 @@ private struct WatchedNode {
     leader.run(hours: 6, fires: change != "upgrade")
     switch change {
     case "disabled": leader.node.send(.enableJob, EnableJobRequest(job: "a"))
-    case "upgrade": leader.node.propose(.raiseVersion, RaiseVersionCommand(11).encoded())
+    case "upgrade": leader.node.raiseVersion(to: 12)
     case "rewind":
       leader.node.clock = leader.node.clock + .hours(720)
       leader.run(hours: 1)
@@ -283,9 +285,9 @@ private struct WatchedNode {
     #expect(leader.node.listedNotifications().map(\.reason) == [detail])
   }
 
-  @Test(arguments: [10, 11] as [UInt32]) func noSuccessNeedsNoLimitFromVersion11(version: UInt32) {
-    var node = SingleNode(version: version)
-    #expect(node.job("a", notify: NotifyPolicy(on: [.noSuccess])).isSuccess == (version == 11))
+  @Test func noSuccessNeedsNoLimit() {
+    var node = SingleNode()
+    #expect(node.job("a", notify: NotifyPolicy(on: [.noSuccess])).isSuccess)
   }
 
   @Test func longRunAfterAnOutageIsNoAlarmAndAHungRunIsOneProblem() {

@@ -154,10 +154,9 @@ import Units
 
   // MARK: The start deadline
 
-  @Test(arguments: [MachineVersion.v9, .v10], [Attempt.Outcome.failed, .snoozed, .interrupted])
-  func startDeadlineEndsWithTheFirstStart(version: MachineVersion, outcome: Attempt.Outcome) throws
-  {
-    var node = SingleNode(version: version.rawValue)
+  @Test(arguments: [Attempt.Outcome.failed, .snoozed, .interrupted])
+  func startDeadlineEndsWithTheFirstStart(outcome: Attempt.Outcome) throws {
+    var node = SingleNode()
     _ = node.job("a") { $0.timeouts = Timeouts(startWithin: .seconds(5)) }
     _ = node.session()
     let id = try node.newExecution("a")
@@ -165,7 +164,7 @@ import Units
     node.tick(after: .seconds(6))
     node.fail(grant, outcome)
     node.tick(after: .seconds(2))
-    #expect(node.finished(id)?.state == (version == .v9 ? .expired : nil))
+    #expect(node.finished(id) == nil)
   }
 
   @Test func startDeadlineOutlastsAnAttemptThatNeverStarted() throws {

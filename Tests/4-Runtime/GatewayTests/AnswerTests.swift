@@ -1,6 +1,6 @@
-import APISchema
 import Client
 import Foundation
+import MessageSchema
 import Messages
 import TestKit
 import Testing
@@ -14,7 +14,7 @@ import Units
   }
 
   static func json(_ bytes: Bytes, as type: MessageType) throws -> JSON {
-    try JSON(parsing: AnswerWriter.json(bytes, as: type, in: .api))
+    try JSON(parsing: MessageWriter.json(bytes, as: type, in: .api))
   }
 
   /// The value with sorted keys, and without what the gateway adds to proto3 JSON.

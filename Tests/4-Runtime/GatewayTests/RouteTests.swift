@@ -1,4 +1,4 @@
-import APISchema
+import MessageSchema
 import Messages
 import Testing
 import Units

@@ -1,5 +1,5 @@
-import APISchema
 import HTTPTypes
+import MessageSchema
 import Messages
 import Testing
 import Units
@@ -43,7 +43,7 @@ import Units
     let type = try #require(Schema.api[Schedule.typeName])
     var schedule = Schedule()
     schedule.timing = .cron("@daily")
-    let read = try JSON(parsing: AnswerWriter.json(schedule.encoded(), as: type, in: .api))
+    let read = try JSON(parsing: MessageWriter.json(schedule.encoded(), as: type, in: .api))
     let asRead = #""asRead":"\#(read["asRead"]?.text ?? "")""#
     for members in [#""schedule":"@daily","interval":{}"#, #""interval":{},"cron":"@daily""#] {
       let bytes = try RequestTests.encode("PUT /schedules/a/b {\(members),\(asRead)}")

@@ -33,9 +33,6 @@ struct CallPipelineTests {
     _ cluster: NodeCluster, subject: String = "CN=ada", quota: Binding.Quota? = nil
   ) async throws {
     let leader = try await cluster.leader()
-    try await cluster.eventually("the machine version") {
-      await cluster.machineVersion(leader) >= .v5
-    }
     func hash(_ name: String) -> Bytes { ContentHash(of: Bytes(name.utf8)).bytes }
     let tokens =
       [("ada", Access.Role.operator), ("vic", .viewer), ("wanda", .worker)].map { name, role in

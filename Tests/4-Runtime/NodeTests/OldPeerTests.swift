@@ -2,11 +2,12 @@ import GRPC
 import Messages
 import NetworkTestKit
 import Raft
-import StateMachine
+import Storage
 import Testing
 import Units
 
 @testable import Node
+@testable import StateMachine
 
 /// A node of a release before 0.6.0 exchanges no Raft message with this build.
 @Suite(.serialized) struct OldPeerTests {
@@ -60,23 +61,32 @@ import Units
     try await cluster.shutDown()
   }
 
+  /// Makes the state of a stopped node look like that of an earlier release.
+  private static func setVersion(_ version: UInt32, in path: String) throws {
+    let directory = try DataDirectory(path: path, incarnation: Incarnation(1))
+    let store = try StateStore(directory: try directory.stateDirectory())
+    var machine = try OpenState.load(store, path, StateMachine.newestVersion)
+    machine.version = version
+    var batch = StateBatch()
+    batch.put(Keys.meta, machine.metaRecord())
+    try store.write(batch)
+    try store.flush()
+  }
+
   @Test func anOldMemberReceivesNothingUntilItRunsThisBuild() async throws {
-    let cluster = try await NodeCluster.start(3) { $0.machineVersion = 11 }
-    try await cluster.eventually("the old version is in force") {
-      await cluster.machineVersion(0) == 11
-    }
+    let cluster = try await NodeCluster.start(3) { $0.machineVersion = StateMachine.oldestVersion }
     #expect(try await cluster.write(0).code == .ok)
     try await cluster.waitUntilAllHaveApplied()
+    // Only a clean stop leaves the state in the store.
+    for node in cluster.nodes.reversed() { await node?.drain() }
     await cluster.stopAll()
+    for index in 0..<3 {
+      try Self.setVersion(11, in: cluster.options[index].dataDirectory)
+      cluster.options[index].machineVersion = index == 2 ? 11 : StateMachine.newestVersion
+    }
     try await cluster.start(2)
     let term = try #require(try await cluster.status(2)).term
-    for index in 0..<2 {
-      cluster.options[index].machineVersion = StateMachine.newestVersion
-      try await cluster.start(index)
-    }
-    try await cluster.eventually("the two new nodes commit a write") {
-      try await cluster.write(0).code == .ok
-    }
+    try await cluster.start(0)
     try await cluster.eventually("both logs name the release and the steps") {
       [(0, "not sending to a peer"), (0, "rejected a stream"), (2, "a peer rejected")].allSatisfy {
         index, event in
@@ -85,10 +95,16 @@ import Units
         }
       }
     }
+    try await cluster.start(1)
+    try await cluster.eventually("the two new nodes convert the data and commit a write") {
+      try await cluster.write(0).code == .ok
+    }
     // Any message from the new leader would have raised the old node's term.
     let (old, new) = (try await cluster.status(2), try await cluster.status(0))
     #expect(old?.term == term && old?.leader == nil && new?.term != term)
-    #expect(await cluster.machineVersion(0) == 11)
+    try await cluster.eventually("the old member holds back the version") {
+      await cluster.machineVersion(0) == StateMachine.oldestVersion
+    }
 
     await cluster.stop(2)
     cluster.options[2].machineVersion = StateMachine.newestVersion

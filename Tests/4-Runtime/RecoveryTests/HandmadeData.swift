@@ -22,7 +22,8 @@ enum HandmadeData {
   static let configuration = PlacedConfiguration(
     index: LogIndex(1), configuration: Configuration(voters: members))
 
-  /// Entry 1 is the configuration, entry 2 a no-op, and each later entry has one command.
+  /// Entry 1 is the configuration, entry 2 a no-op, and each later entry records a member. Entry 3 also
+  /// founds the cluster.
   static func entries(_ count: Int) -> [JournalEntry] {
     var entries = [
       JournalEntry(
@@ -35,6 +36,10 @@ enum HandmadeData {
       let record = MemberRecord(
         node: member.id, name: "n\(member.id.rawValue)", address: "entry \(number)")
       var batch = CommandBatch()
+      if number == 3 {
+        let raise = RaiseVersionCommand(StateMachine.newestVersion)
+        batch.append(Command(CommandHeader(.raiseVersion), body: raise.encoded()))
+      }
       batch.append(
         Command(CommandHeader(.setMember), body: MemberCommand(record).encoded()))
       batch.stamp(time: Instant(microseconds: Int64(number) * 1_000), seed: UInt64(number))
@@ -102,7 +107,8 @@ enum HandmadeData {
       in: scratch + "/checkpoint")
     let header = BackupHeader(
       cluster: cluster, node: NodeID(2), nodeName: "n2", taken: Instant(seconds: 1_700_000_000),
-      stateTime: machine.time, software: "0.1.0", machineVersion: 1, totals: [],
+      stateTime: machine.time, software: Release.version, machineVersion: machine.version,
+      totals: [],
       manifest: manifest)
     let writer = try BackupWriter(path: path, replaces: true)
     try writer.append(header.encoded())

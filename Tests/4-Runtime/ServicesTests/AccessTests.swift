@@ -324,13 +324,4 @@ import Units
     }
     #expect(AccessService.obstacles(in: status).first?.reason == reason)
   }
-
-  @Test("enabling access control is rejected, and not logged, until all nodes support it")
-  func accessControlNeedsAllNodesUpgraded() async throws {
-    let cluster = try await ServiceCluster.start(1) { $0.machineVersion = 4 }
-    for method in [Method.enableAccess, Method.createToken, Method.disableAccess] {
-      #expect(try await cluster.call(0, method, Empty()).code == .unimplemented)
-    }
-    try await cluster.stop()
-  }
 }

@@ -41,16 +41,4 @@ import Units
     }
     try await cluster.stop()
   }
-
-  @Test("until all nodes support freezes and sign-ins, both are rejected and the list is empty")
-  func freezesAndSignInsNeedAllNodesUpgraded() async throws {
-    let cluster = try await ServiceCluster.start(1) { $0.machineVersion = 6 }
-    for method in [
-      Queues.freeze, Queues.unfreeze, Methods.AccessService.signIn, Methods.AccessService.signOut,
-    ] {
-      #expect(try await cluster.call(0, method, Empty()).code == .unimplemented)
-    }
-    #expect(try await cluster.call(0, Queues.listFreezes, Empty()).code == .ok)
-    try await cluster.stop()
-  }
 }

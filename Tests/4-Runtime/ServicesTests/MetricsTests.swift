@@ -32,7 +32,7 @@ import Units
 
   struct Cluster {
     let services: ServiceCluster
-    var sources: [MetricsServer.Source]
+    var sources: [MetricsSource]
 
     init(_ count: Int, _ change: (inout NodeOptions) -> Void = { _ in }) async throws {
       var registries: [MetricsRegistry] = []

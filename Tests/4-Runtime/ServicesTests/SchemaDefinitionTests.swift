@@ -6,21 +6,18 @@ import Units
 @testable import Services
 
 @Suite struct SchemaDefinitionTests {
-  private func refusal(_ text: String, at version: MachineVersion) -> String? {
-    PayloadSchema(job: "j", source: Bytes(text.utf8)).definitionRefusal(
-      at: "s", version: version.rawValue)?.message
+  private func refusal(_ text: String) -> String? {
+    PayloadSchema(job: "j", source: Bytes(text.utf8)).definitionRefusal(at: "s")?.message
   }
 
-  /// A leader of release 0.2.0 would reject every payload of such a job.
   @Test(arguments: [#"{"discriminator":{}}"#, #"{"pattern":"(?!a)"}"#, #"{"items":[true]}"#])
-  func newFeaturesWaitForTheEndOfAnUpgrade(_ text: String) {
-    #expect(refusal(text, at: .v6)?.contains("requires release 0.3.0 or later") == true)
-    #expect(refusal(text, at: .v9) == nil)
+  func lessCommonFeaturesAreAccepted(_ text: String) {
+    #expect(refusal(text) == nil)
   }
 
   @Test func storedSchemaOfAnotherDialectIsStillEnforced() {
     let text = #"{"$schema":"https://example.com/own","required":["a"]}"#
-    #expect(refusal(text, at: .v9)?.hasPrefix("s/$schema: ") == true)
+    #expect(refusal(text)?.hasPrefix("s/$schema: ") == true)
     var budget = PayloadSchema.budget
     let stored = PayloadSchema(job: "j", source: Bytes(text.utf8))
     #expect(

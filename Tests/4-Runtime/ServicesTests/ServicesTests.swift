@@ -277,16 +277,6 @@ import Units
     let round = try PreviewScheduleResponse(decoding: try await preview("0 7 * * FRI-MON").body)
     #expect(round.words == "at 07:00 on Friday to Monday, UTC" && round.warnings.isEmpty)
     try await cluster.stop()
-    // A node of release 0.1.0 may lead this cluster, and it cannot parse the expression.
-    let old = try await ServiceCluster.start(1) { $0.machineVersion = 2 }
-    try await ServicesTests.job(old)
-    var schedule = Schedule(name: "s", job: cluster.job)
-    schedule.timing = .cron("0 7 * * FRI-MON")
-    let refused = try await old.call(
-      0, Methods.ScheduleService.createSchedule, CreateScheduleRequest(schedule: schedule))
-    #expect(refused.code == .invalidArgument, "\(refused.code) \(refused.text)")
-    #expect(refused.text.contains("ends before it starts"))
-    try await old.stop()
   }
 
   /// A bundle with one zone, `hours` east of UTC.

@@ -28,14 +28,12 @@ import Units
         + "upgrade all nodes first")
   }
 
-  @Test("unknown fields are rejected only from version 3, because release 0.1.0 ignored them")
+  @Test("unknown fields are rejected")
   func unknownFields() throws {
     // Field 99, a number.
     let request = EnqueueRequest(job: "a").encoded() + [0x98, 0x06, 0x01]
     let method = Methods.ExecutionService.enqueue
-    #expect(VersionCheck.refusal(of: request, method, at: 1) == nil)
-    #expect(VersionCheck.refusal(of: request, method, at: 2) == nil)
-    let failure = try #require(VersionCheck.refusal(of: request, method, at: 3))
+    let failure = try #require(VersionCheck.refusal(of: request, method, at: 12))
     #expect(failure.violations.map(\.field) == ["field 99"])
     #expect(failure.message.hasPrefix("this release does not recognize field 99"))
   }
@@ -55,7 +53,7 @@ import Units
     var request = DeleteJobRequest(job: "a")
     request.liveExecutions = .init(rawValue: 9)
     let method = Methods.JobService.deleteJob
-    let failure = try #require(VersionCheck.refusal(of: request.encoded(), method, at: 3))
+    let failure = try #require(VersionCheck.refusal(of: request.encoded(), method, at: 12))
     #expect(failure.code == .invalidArgument && failure.reason == .fieldInvalid)
     #expect(failure.message.hasPrefix("this release does not recognize live_executions 9"))
   }
@@ -64,16 +62,15 @@ import Units
   func oddBytes() throws {
     let method = Methods.ExecutionService.enqueue
     let request = EnqueueRequest(job: "a").encoded() + [0xA0, 0x86, 0x80, 0x80, 0x10, 0x01]
-    #expect(VersionCheck.refusal(of: request, method, at: 2) == nil)
-    let failure = try #require(VersionCheck.refusal(of: request, method, at: 3))
+    let failure = try #require(VersionCheck.refusal(of: request, method, at: 12))
     #expect(failure.code == .invalidArgument && failure.reason == .messageMalformed)
   }
 
   @Test("a method that the active machine version does not support is rejected")
   func methods() throws {
     let later = try #require(
-      VersionCheck.refusal(of: [], Methods.ExecutionService.enqueue, at: 0))
-    #expect(later.message.hasPrefix("this feature requires machine version 1"))
+      VersionCheck.refusal(of: [], Methods.MaintenanceService.createBackup, at: 12))
+    #expect(later.message.hasPrefix("this feature requires machine version 13"))
   }
 
   @Test("a rejected request is never logged")
@@ -102,17 +99,19 @@ import Units
 
   @Test("a worker's report with an unsupported field gets an error, and its stream continues")
   func workStream() async throws {
-    let cluster = try await ServiceCluster.start(1) { $0.machineVersion = 8 }
+    let cluster = try await ServiceCluster.start(1)
     try await ServicesTests.job(cluster)
     let (stream, _) = try await WorkStreamTests.open(cluster, 0)
     try await stream.send(WorkStreamTests.credit(1))
     _ = try await WorkStreamTests.enqueue(cluster)
     let lease = try await WorkStreamTests.lease(stream)
     var fail = Fail(execution: lease.execution, token: lease.token, error: "no")
-    fail.next = .hold(Hold(scope: .key))
+    fail.next = .hold(Hold(scope: .init(rawValue: 99)))
     try await stream.send(WorkRequest(sequence: 3, message: .fail(fail)))
     let refused = try await VersionCheckTests.result(stream, 3)
-    #expect(refused.error?.reason == "UNIMPLEMENTED" && refused.error?.field == "fail.hold")
+    #expect(
+      refused.error?.reason == "FIELD_INVALID" && refused.error?.field == "fail.hold.scope",
+      "\(refused)")
     #expect(refused.index == 0)
     fail.next = .final(true)
     try await stream.send(WorkRequest(sequence: 4, message: .fail(fail)))

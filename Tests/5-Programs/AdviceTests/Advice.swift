@@ -13,7 +13,7 @@ struct Advice {
       let names = FileManager.default.enumerator(atPath: Repository.path(folder))
       return (names?.compactMap { $0 as? String } ?? []).map { "\(folder)/\($0)" }
     }
-    let skipped = Pattern(#"/(Generated|CMessages|node_modules|__pycache__|build)/|\.png$"#)
+    let skipped = Pattern(#"/(Generated|CWireMessages|node_modules|__pycache__|build)/|\.png$"#)
     return (below + ["README.md", "CONTRIBUTING.md", "tools/install", "tools/quickstart"])
       .filter { !skipped.occurs(in: $0) }.sorted()
   }()

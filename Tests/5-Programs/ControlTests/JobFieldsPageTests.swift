@@ -1,5 +1,5 @@
-import APISchema
 import Foundation
+import MessageSchema
 import Messages
 import TestKit
 import Testing

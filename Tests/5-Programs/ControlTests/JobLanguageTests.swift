@@ -228,7 +228,7 @@ import YAML
         "command": "x", "environment": {"A_B": "1"}, "schedules": [{"every": "90m"}]}]}}}
       """.utf8)
     #expect(try ManifestSource(json: text, name: "m").json == text)
-    #expect(ManifestCheck(text, at: 11).refusals == [])
+    #expect(ManifestCheck(text, at: StateMachine.oldestVersion).refusals == [])
   }
 
   @Test(arguments: [

@@ -38,6 +38,22 @@ import Units
     }
   }
 
+  @Test(arguments: [
+    (JobHealth(reason: .pauseImposed, subject: "bob's"), "clusterctl schedule resume backup/bob's"),
+    (JobHealth(reason: .paused, execution: "E1"), "clusterctl execution get E1"),
+    (JobHealth(reason: .stopped, detail: "JOB_DISABLED"), "clusterctl job enable backup"),
+    (
+      JobHealth(reason: .lastRunFailed, execution: "E1", subject: "nightly"),
+      "clusterctl execution requeue E1"
+    ),
+    (JobHealth(reason: .noWorker, detail: "IMPORT"), ""),
+  ])
+  func mainCommandDoesNotDependOnPunctuation(health: JobHealth, command: String) {
+    var health = health
+    health.addWording(job: "backup")
+    #expect(health.nextCommand == command)
+  }
+
   @Test func commandWithoutAPageStaysText() {
     let html = HTML.linkingCommands(
       in: "<b> 'clusterctl job update JOB --on HOST' or 'clusterctl job enable a'")

@@ -63,13 +63,4 @@ import Units
     let seed = try #require(found)
     #expect(Simulation(seed: seed, options: Self.options).run().violation == nil)
   }
-
-  @Test func operatorsWaitForTheMachineVersionOfFixedRuns() {
-    var options = Self.options
-    (options.nodes, options.duration) = (3, .seconds(1))
-    let simulation = Simulation(seed: 14, options: options)
-    #expect(simulation.run().violation == nil)
-    #expect(simulation.oracle.version == StateMachine.firstVersion)
-    #expect(simulation.runs.oracle.accepted.isEmpty)
-  }
 }

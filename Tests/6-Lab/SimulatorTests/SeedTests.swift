@@ -38,11 +38,27 @@ import Units
     var options = SimulatorOptions()
     options.duration = .seconds(1)
     options.without = .all
-    for (seed, version) in [(1, StateMachine.newestVersion), (14, StateMachine.firstVersion)] {
+    for (seed, version) in [(1, StateMachine.newestVersion), (14, StateMachine.oldestVersion)] {
       let simulation = Simulation(seed: UInt64(seed), options: options)
       #expect(simulation.run().violation == nil)
       #expect(simulation.oracle.version == version)
     }
+  }
+
+  /// Only a second conversion can supersede a result, so some of the seeds must have one.
+  @Test func interruptedConversionsLeaveOneState() throws {
+    let bug = try #require(Bug(named: "passes-barriers"))
+    var options = bug.options
+    (options.nodes, options.load, options.duration) = (3, 100, .seconds(4))
+    var sound = options
+    sound.mutations = SimulatorMutations()
+    let isFound = (UInt64(0)..<100).contains { seed in
+      let outcome = Simulation(seed: seed, options: sound).run()
+      #expect(outcome.violation == nil, "seed \(seed): \(outcome.violation ?? "")")
+      return outcome.statistics.conversions > 1
+        && Simulation(seed: seed, options: options).run().violation?.contains("differ") == true
+    }
+    #expect(isFound)
   }
 
   @Test func largeBatchesAreImportedUnderKills() {

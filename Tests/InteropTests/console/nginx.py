@@ -53,7 +53,7 @@ class Proxied(Site):
         self.start_nginx(from_manual("nginx", places))
         self.tls = ssl.create_default_context(cafile=pki / "authority.pem")
         self.api = ProxiedAPI(PROXY_PORT, self.tls, {"Host": f"{NAME}:{PROXY_PORT}"})
-        self.api.wait_for_version(9)
+        self.api.wait_for_leader()
 
     def start_nginx(self, server):
         program = shutil.which("nginx") or shutil.which("/usr/sbin/nginx")

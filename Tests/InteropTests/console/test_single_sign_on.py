@@ -430,7 +430,6 @@ class BehindNginx(ConsoleTest):
     @classmethod
     def setUpClass(cls):
         cls.site = Proxied(cls.enterClassContext(contextlib.ExitStack()))
-        cls.site.api.wait_for_version(10)
 
     def test_redirect_uri_has_the_address_of_the_proxy(self):
         provider, site = self.enterContext(Provider()), self.site

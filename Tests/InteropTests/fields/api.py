@@ -6,6 +6,7 @@ import pkgutil
 import queue
 
 import grpc
+from google.api import annotations_pb2
 from google.protobuf import json_format, message_factory
 
 import carillon.v1
@@ -33,11 +34,17 @@ def encoded(text):
     return base64.b64encode(text.encode() if isinstance(text, str) else text).decode()
 
 
+def is_write(method):
+    """Whether the method's request becomes a command in the log."""
+    options = method.GetOptions().Extensions
+    return not options[annotations_pb2.http].get and not options[options_pb2.no_command]
+
+
 def leaves(method):
     """Each field and enum value of a request, as (path, descriptor, what its options say).
 
     The options say "refused", "deleted", "output" or nothing. A value's path ends with `=NAME`."""
-    is_write = method.GetOptions().Extensions[options_pb2.method_since] > 0
+    writes = is_write(method)
 
     def walk(message, prefix, outer):
         for field in message.fields:
@@ -45,14 +52,14 @@ def leaves(method):
             inner = field.message_type
             if options[options_pb2.output_only]:
                 yield path, field, "output"
-            elif is_write and options[options_pb2.until]:
+            elif writes and options[options_pb2.until]:
                 yield path, field, "deleted"
-            elif is_write and not options[options_pb2.since]:
+            elif writes and options[options_pb2.not_stored]:
                 yield path, field, "refused"
             elif field.enum_type:
                 for value in field.enum_type.values[1:]:
-                    since = value.GetOptions().Extensions[options_pb2.value_since]
-                    yield f"{path}={value.name}", field, "refused" if is_write and not since else ""
+                    refused = value.GetOptions().Extensions[options_pb2.value_not_stored]
+                    yield f"{path}={value.name}", field, "refused" if writes and refused else ""
             elif is_own(inner) and inner not in outer:
                 yield from walk(inner, path + ".", [*outer, inner])
             else:

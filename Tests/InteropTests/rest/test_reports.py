@@ -11,7 +11,6 @@ class Reports(unittest.TestCase):
     def setUpClass(cls):
         cluster = cls.enterClassContext(Cluster(1, "--workers", 0, console=True)).start()
         cls.api = API(cluster.nodes["n1"].console_port)
-        cls.api.wait_for_version(11)
         cls.api.ok("POST", "/jobs", {"name": "a", "handler": "a", "queue": "own", "retries": 2})
 
     def report(self, verb, fields):

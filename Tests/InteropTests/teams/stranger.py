@@ -9,8 +9,6 @@ from fields.api import METHODS, is_list, is_own
 from fields.world import in_days
 from google.protobuf import json_format, message_factory
 
-from carillon.v1 import options_pb2
-
 # The kind of record that a field refers to, unless that is the field's own name.
 KINDS = {
     **dict.fromkeys("parent causation correlation ids runs id".split(), "execution"),
@@ -66,10 +64,6 @@ NEEDED = {
     "ResolveSecretsRequest": {"names": ...},
 }
 WAITING = {"AwaitExecution", "WaitOperation", "Fetch", "LeaseExecutions"}
-
-
-def is_write(method):
-    return method.GetOptions().Extensions[options_pb2.method_since] > 0
 
 
 def serialized(name, request):

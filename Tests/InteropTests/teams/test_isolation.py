@@ -10,11 +10,11 @@ from collections import defaultdict
 from http.client import HTTPConnection
 
 from company import Company
-from fields.api import METHODS, encoded
+from fields.api import METHODS, encoded, is_write
 from fields.trial import pruned
 from nodes import eventually
 from samples import SAMPLE, one_in
-from stranger import PAST, Stranger, is_write, serialized
+from stranger import PAST, Stranger, serialized
 from walk import ROUTES, Walk, route_of
 
 SEED = int(os.environ.get("CARILLON_SEED", 0))

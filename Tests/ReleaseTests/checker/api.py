@@ -248,6 +248,8 @@ class Worker:
     ) -> None:
         self.calls, self.grant = api.WorkerService, 0
         self.leases: dict[str, int] = {}
+        # The attempts that the latest response to `lease` has asked to stop.
+        self.cancels: list[Any] = []
         hello = {"any_handler": True, **hello}
         hello |= {"name": name, "queues": list(queues), "capacity": capacity}
         self.welcome = self.calls.OpenSession(hello=hello).welcome
@@ -269,6 +271,7 @@ class Worker:
         )
         self.grant = max([self.grant] + [one.grant for one in answer.leases])
         self.leases |= {one.execution: one.token for one in answer.leases}
+        self.cancels = list(answer.cancels)
         return list(answer.leases)
 
     def keep_alive(self) -> Any:

@@ -1,12 +1,13 @@
 """Turns the API's responses into the records of a kit, and compares them with the stored ones."""
 
 import hashlib
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Collection
 from functools import partial
 from typing import Any
 
 import changes
 from api import plain
+from comparison import collect_fields, differences, identity
 from kit import IS_WRITING, api, expected
 from verdict import check, until
 
@@ -16,8 +17,6 @@ Tables = dict[str, list[Record]]
 GROWING = {"operations", "skips", "audit", "channels"}
 # Fields that a build computes for each request, by rules that may improve.
 JUDGED = "health", "warning_details"
-# Fields that 0.4.0 sometimes leaves empty although there is a value.
-MAY_COME = {"worker_host", "host"}
 
 
 def short(value: Any) -> Any:
@@ -63,41 +62,6 @@ def schedules(**request: Any) -> list[Record]:
 
     until(are_computed, "the schedules' next times")
     return listed(method, "schedules", **request)
-
-
-def collect_fields(value: Any, path: str, known: dict[str, set[str]]) -> None:
-    """Collects the fields that any record sets at each path."""
-    if isinstance(value, dict):
-        known.setdefault(path, set()).update(value)
-        for key, item in value.items():
-            collect_fields(item, f"{path}.{key}", known)
-    elif isinstance(value, list):
-        for item in value:
-            collect_fields(item, path, known)
-
-
-def differences(
-    wanted: Any, found: Any, path: str, known: dict[str, set[str]], place: str
-) -> Iterator[str]:
-    """Yields where `found` differs. A field that no record of the table had may be new."""
-    if isinstance(wanted, dict) and isinstance(found, dict):
-        for key in sorted(known[path]):
-            if key in wanted or key not in MAY_COME:
-                below = f"{path}.{key}", known, f"{place}.{key}"
-                yield from differences(wanted.get(key), found.get(key), *below)
-    elif isinstance(wanted, list) and isinstance(found, list):
-        if len(wanted) != len(found):
-            yield f"{place}: {len(wanted)} items became {len(found)}"
-        for number, (left, right) in enumerate(zip(wanted, found)):
-            name = identity(left) if isinstance(left, dict) else None
-            yield from differences(left, right, path, known, f"{place}[{name or number}]")
-    elif wanted != found:
-        yield f"{place}: {wanted!r:.120} became {found!r:.120}"
-
-
-def identity(one: Record) -> Any:
-    keys = "id", "of", "execution", "name", "version"
-    return next((one[key] for key in keys if one.get(key)), None)
 
 
 def compare_table(table: str, wanted: list[Record], found: list[Record], may_grow: bool) -> None:

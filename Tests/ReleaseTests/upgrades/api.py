@@ -126,8 +126,9 @@ class Schema:
 class Cluster:
     """Holds a channel to each node. A call goes to one node, and moves on to the next if that is down."""
 
-    def __init__(self, schema: Schema, endpoints: str, patience: float) -> None:
+    def __init__(self, schema: Schema, endpoints: str, patience: float, token: str = "") -> None:
         self.schema, self.patience = schema, patience
+        self.metadata = (("authorization", f"Bearer {token}"),) if token else ()
         options = [
             ("grpc.enable_http_proxy", 0),
             ("grpc.enable_retries", 0),
@@ -147,7 +148,7 @@ class Cluster:
         service, name = method.split(".")
         path = f"/{PACKAGE}{service}/{name}"
         channel = self.channels[node % len(self.channels)]
-        metadata = (("idempotency-key", key),) if key else ()
+        metadata = self.metadata + ((("idempotency-key", key),) if key else ())
         try:
             if isinstance(body, list):
                 data = channel.stream_unary(path)(iter(body), timeout=timeout, metadata=metadata)
@@ -161,7 +162,8 @@ class Cluster:
         """Opens a bidirectional stream, and yields its responses. Raises `grpc.RpcError` if it fails."""
         service, name = method.split(".")
         channel = self.channels[node % len(self.channels)]
-        for data in channel.stream_stream(f"/{PACKAGE}{service}/{name}")(bodies, timeout=20):
+        call = channel.stream_stream(f"/{PACKAGE}{service}/{name}")
+        for data in call(bodies, timeout=20, metadata=self.metadata):
             yield self.schema.result(method, data)
 
     def call(

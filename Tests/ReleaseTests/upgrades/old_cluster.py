@@ -3,6 +3,7 @@
 import json
 from collections.abc import Iterator
 from contextlib import contextmanager
+from pathlib import Path
 from typing import Any
 
 from nodes import BIN, MACHINE_VERSION, Argument, Cluster, Node, eventually
@@ -12,8 +13,10 @@ from previous import previous_release
 class OldCluster(Cluster):
     """Its `ctl` is the previous release's clusterctl until `finish_upgrade`."""
 
-    def __init__(self, *flags: Argument, **options: Any) -> None:
-        super().__init__(3, *flags, programs=previous_release(), **options)
+    def __init__(
+        self, *flags: Argument, size: int = 3, programs: Path | None = None, **options: Any
+    ) -> None:
+        super().__init__(size, *flags, programs=programs or previous_release(), **options)
         self.machine_version = MACHINE_VERSION - 1
 
     def objects(self, *arguments: Argument) -> list[Any]:

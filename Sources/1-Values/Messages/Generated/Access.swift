@@ -1,6 +1,6 @@
 // Made by tools/generate from proto/carillon/v1/access.proto; do not edit.
 // swift-format-ignore-file
-internal import CMessages
+internal import CWireMessages
 internal import CProtobufC
 public import Units
 
@@ -1421,24 +1421,6 @@ extension Token: @unsafe ProtobufCBacked {
       unsafe c.pointee.machine = Writing.message(machine)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("id", id)
-    writer.field("principal", principal)
-    writer.field("expireTime", expireTime)
-    writer.field("subject", subject)
-    writer.field("previousExpireTime", previousExpireTime)
-    writer.field("parent", parent)
-    writer.field("fixedExpiry", fixedExpiry)
-    writer.field("renewable", renewable)
-    writer.field("renewTime", renewTime)
-    writer.field("displayName", displayName)
-    writer.field("createTime", createTime)
-    writer.field("creator", creator)
-    writer.field("machine", machine)
-    writer.endObject()
-  }
 }
 
 extension Machine: @unsafe ProtobufCBacked {
@@ -1493,17 +1475,6 @@ extension Machine: @unsafe ProtobufCBacked {
     unsafe c.pointee.ticket = ticket ? 1 : 0
     unsafe c.pointee.replaces_live_member = replacesLiveMember ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("kind", kind)
-    writer.field("name", name)
-    writer.field("labels", labels: labels)
-    writer.field("host", host)
-    writer.field("ticket", ticket)
-    writer.field("replacesLiveMember", replacesLiveMember)
-    writer.endObject()
-  }
 }
 
 extension EnrolRequest: @unsafe ProtobufCBacked {
@@ -1548,13 +1519,6 @@ extension EnrolRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.hosts = Writing.all(hosts)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("publicKey", publicKey)
-    writer.field("hosts", hosts)
-    writer.endObject()
-  }
 }
 
 extension EnrolResponse: @unsafe ProtobufCBacked {
@@ -1598,14 +1562,6 @@ extension EnrolResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.authority = Writing.bytes(authority)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("certificate", certificate)
-    writer.field("machine", machine)
-    writer.field("authority", authority)
-    writer.endObject()
-  }
 }
 
 extension ReplaceAuthorityRequest: @unsafe ProtobufCBacked {
@@ -1638,11 +1594,6 @@ extension ReplaceAuthorityRequest: @unsafe ProtobufCBacked {
     if !privateKey.isEmpty {
       unsafe c.pointee.private_key = Writing.bytes(privateKey)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.endObject()
   }
 }
 
@@ -1683,13 +1634,6 @@ extension ReplaceAuthorityResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_pending_nodes = pendingNodes.count
       unsafe c.pointee.pending_nodes = Writing.all(pendingNodes)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("authority", authority)
-    writer.field("pendingNodes", pendingNodes)
-    writer.endObject()
   }
 }
 
@@ -1740,14 +1684,6 @@ extension CreateTokenRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.binding = Writing.message(binding)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("token", token)
-    writer.field("lifetime", lifetime)
-    writer.field("binding", binding)
-    writer.endObject()
-  }
 }
 
 extension CreateTokenResponse: @unsafe ProtobufCBacked {
@@ -1793,14 +1729,6 @@ extension CreateTokenResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.binding = Writing.message(binding)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("token", token)
-    writer.field("secret", secret)
-    writer.field("binding", binding)
-    writer.endObject()
-  }
 }
 
 extension ListTokensRequest: @unsafe ProtobufCBacked {
@@ -1844,15 +1772,6 @@ extension ListTokensRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.order_by = Writing.bytes(orderBy)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.field("filter", filter)
-    writer.field("orderBy", orderBy)
-    writer.endObject()
-  }
 }
 
 extension ListTokensResponse: @unsafe ProtobufCBacked {
@@ -1892,13 +1811,6 @@ extension ListTokensResponse: @unsafe ProtobufCBacked {
     if !nextPageToken.isEmpty {
       unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("tokens", tokens)
-    writer.field("nextPageToken", nextPageToken)
-    writer.endObject()
   }
 }
 
@@ -1945,14 +1857,6 @@ extension RotateTokenRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.secret_hash = Writing.bytes(secretHash)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("token", token)
-    writer.field("overlap", overlap)
-    writer.field("lifetime", lifetime)
-    writer.endObject()
-  }
 }
 
 extension RevokeTokenRequest: @unsafe ProtobufCBacked {
@@ -1989,13 +1893,6 @@ extension RevokeTokenRequest: @unsafe ProtobufCBacked {
     if !principal.isEmpty {
       unsafe c.pointee.principal = Writing.bytes(principal)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("token", token)
-    writer.field("principal", principal)
-    writer.endObject()
   }
 }
 
@@ -2089,25 +1986,6 @@ extension Binding: @unsafe ProtobufCBacked {
       unsafe c.pointee.creator = Writing.bytes(creator)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("id", id)
-    writer.field("version", version)
-    writer.field("principal", principal)
-    writer.field("role", role)
-    writer.field("modules", modules)
-    writer.field("names", names)
-    writer.field("queues", queues)
-    writer.field("quota", quota)
-    writer.field("owner", owner)
-    writer.field("team", team)
-    writer.field("createTime", createTime)
-    writer.field("updateTime", updateTime)
-    writer.field("creator", creator)
-    writer.endObject()
-  }
 }
 
 extension Binding.Quota: @unsafe ProtobufCBacked {
@@ -2143,14 +2021,6 @@ extension Binding.Quota: @unsafe ProtobufCBacked {
     unsafe c.pointee.streams = streams
     unsafe c.pointee.bytes_per_second = bytesPerSecond
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("callsPerSecond", callsPerSecond)
-    writer.field("streams", streams)
-    writer.field("bytesPerSecond", bytesPerSecond)
-    writer.endObject()
-  }
 }
 
 extension CreateBindingRequest: @unsafe ProtobufCBacked {
@@ -2185,12 +2055,6 @@ extension CreateBindingRequest: @unsafe ProtobufCBacked {
     if let binding {
       unsafe c.pointee.binding = Writing.message(binding)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("binding", binding)
-    writer.endObject()
   }
 }
 
@@ -2235,15 +2099,6 @@ extension ListBindingsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.order_by = Writing.bytes(orderBy)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.field("filter", filter)
-    writer.field("orderBy", orderBy)
-    writer.endObject()
-  }
 }
 
 extension ListBindingsResponse: @unsafe ProtobufCBacked {
@@ -2284,13 +2139,6 @@ extension ListBindingsResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("bindings", bindings)
-    writer.field("nextPageToken", nextPageToken)
-    writer.endObject()
-  }
 }
 
 extension DeleteBindingRequest: @unsafe ProtobufCBacked {
@@ -2325,13 +2173,6 @@ extension DeleteBindingRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.binding = Writing.bytes(binding)
     }
     unsafe c.pointee.expected_version = expectedVersion
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("binding", binding)
-    writer.field("expectedVersion", expectedVersion)
-    writer.endObject()
   }
 }
 
@@ -2376,14 +2217,6 @@ extension SignInRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.login_code = Writing.bytes(loginCode)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("ticket", ticket)
-    writer.field("login", login)
-    writer.field("loginCode", loginCode)
-    writer.endObject()
-  }
 }
 
 extension SignOutRequest: @unsafe ProtobufCBacked {
@@ -2412,11 +2245,6 @@ extension SignOutRequest: @unsafe ProtobufCBacked {
   @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__sign_out_request__init(c)
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.endObject()
   }
 }
 
@@ -2534,29 +2362,6 @@ extension Issuer: @unsafe ProtobufCBacked {
       unsafe c.pointee.creator = Writing.bytes(creator)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("id", id)
-    writer.field("version", version)
-    writer.field("url", url)
-    writer.field("clientId", clientId)
-    writer.field("clientSecretName", clientSecretName)
-    writer.field("audience", audience)
-    writer.field("boundClaims", labels: boundClaims)
-    writer.field("groupsClaim", groupsClaim)
-    writer.field("scopes", scopes)
-    writer.field("signInLifetime", signInLifetime)
-    writer.field("trustedCertificates", trustedCertificates)
-    writer.field("proxy", proxy)
-    writer.field("description", description)
-    writer.field("createTime", createTime)
-    writer.field("updateTime", updateTime)
-    writer.field("labels", labels: labels)
-    writer.field("creator", creator)
-    writer.endObject()
-  }
 }
 
 extension CreateIssuerRequest: @unsafe ProtobufCBacked {
@@ -2594,13 +2399,6 @@ extension CreateIssuerRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("issuer", issuer)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension GetIssuerRequest: @unsafe ProtobufCBacked {
@@ -2633,12 +2431,6 @@ extension GetIssuerRequest: @unsafe ProtobufCBacked {
     if !issuer.isEmpty {
       unsafe c.pointee.issuer = Writing.bytes(issuer)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("issuer", issuer)
-    writer.endObject()
   }
 }
 
@@ -2683,15 +2475,6 @@ extension ListIssuersRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.order_by = Writing.bytes(orderBy)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.field("filter", filter)
-    writer.field("orderBy", orderBy)
-    writer.endObject()
-  }
 }
 
 extension ListIssuersResponse: @unsafe ProtobufCBacked {
@@ -2731,13 +2514,6 @@ extension ListIssuersResponse: @unsafe ProtobufCBacked {
     if !nextPageToken.isEmpty {
       unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("issuers", issuers)
-    writer.field("nextPageToken", nextPageToken)
-    writer.endObject()
   }
 }
 
@@ -2782,15 +2558,6 @@ extension UpdateIssuerRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("issuer", issuer)
-    writer.field("updateMask", mask: updateMask)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension DeleteIssuerRequest: @unsafe ProtobufCBacked {
@@ -2828,14 +2595,6 @@ extension DeleteIssuerRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("issuer", issuer)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension GetSignInOptionsRequest: @unsafe ProtobufCBacked {
@@ -2870,13 +2629,6 @@ extension GetSignInOptionsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.issuer = Writing.bytes(issuer)
     }
     unsafe c.pointee.browser_login = browserLogin ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("issuer", issuer)
-    writer.field("browserLogin", browserLogin)
-    writer.endObject()
   }
 }
 
@@ -2924,14 +2676,6 @@ extension SignInOptions: @unsafe ProtobufCBacked {
       unsafe c.pointee.login = Writing.message(login)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("issuers", issuers)
-    writer.field("authorizationUrl", authorizationUrl)
-    writer.field("login", login)
-    writer.endObject()
-  }
 }
 
 extension BrowserLogin: @unsafe ProtobufCBacked {
@@ -2974,15 +2718,6 @@ extension BrowserLogin: @unsafe ProtobufCBacked {
       unsafe c.pointee.console_url = Writing.bytes(consoleUrl)
     }
     unsafe c.pointee.confirmed = confirmed ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("id", id)
-    writer.field("code", code)
-    writer.field("consoleUrl", consoleUrl)
-    writer.field("confirmed", confirmed)
-    writer.endObject()
   }
 }
 
@@ -3048,18 +2783,6 @@ extension Person: @unsafe ProtobufCBacked {
       unsafe c.pointee.left_behind = Writing.all(leftBehind)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("principal", principal)
-    writer.field("displayName", displayName)
-    writer.field("groups", groups)
-    writer.field("bindings", bindings)
-    writer.field("signInTime", signInTime)
-    writer.field("locked", locked)
-    writer.field("leftBehind", leftBehind)
-    writer.endObject()
-  }
 }
 
 extension SetLockOutRequest: @unsafe ProtobufCBacked {
@@ -3094,13 +2817,6 @@ extension SetLockOutRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.principal = Writing.bytes(principal)
     }
     unsafe c.pointee.locked = locked ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("principal", principal)
-    writer.field("locked", locked)
-    writer.endObject()
   }
 }
 
@@ -3145,15 +2861,6 @@ extension ListPeopleRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.order_by = Writing.bytes(orderBy)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.field("filter", filter)
-    writer.field("orderBy", orderBy)
-    writer.endObject()
-  }
 }
 
 extension ListPeopleResponse: @unsafe ProtobufCBacked {
@@ -3194,13 +2901,6 @@ extension ListPeopleResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("people", people)
-    writer.field("nextPageToken", nextPageToken)
-    writer.endObject()
-  }
 }
 
 extension GetDisplayNamesRequest: @unsafe ProtobufCBacked {
@@ -3237,12 +2937,6 @@ extension GetDisplayNamesRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.principals = Writing.all(principals)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("principals", principals)
-    writer.endObject()
-  }
 }
 
 extension DisplayNames: @unsafe ProtobufCBacked {
@@ -3278,12 +2972,6 @@ extension DisplayNames: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_names = names.count
       unsafe c.pointee.names = Writing.all(names)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("names", names)
-    writer.endObject()
   }
 }
 
@@ -3342,17 +3030,6 @@ extension ExchangeTokenRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.nonce = Writing.bytes(nonce)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("issuer", issuer)
-    writer.field("jwt", jwt)
-    writer.field("code", code)
-    writer.field("codeVerifier", codeVerifier)
-    writer.field("redirectUri", redirectUri)
-    writer.field("nonce", nonce)
-    writer.endObject()
-  }
 }
 
 extension WhoAmIRequest: @unsafe ProtobufCBacked {
@@ -3381,11 +3058,6 @@ extension WhoAmIRequest: @unsafe ProtobufCBacked {
   @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__who_am_irequest__init(c)
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.endObject()
   }
 }
 
@@ -3445,19 +3117,6 @@ extension WhoAmIResponse: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.enrols_machines = enrolsMachines ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("principal", principal)
-    writer.field("means", means)
-    writer.field("role", role)
-    writer.field("bindings", bindings)
-    writer.field("expireTime", expireTime)
-    writer.field("accessEnabled", accessEnabled)
-    writer.field("displayName", displayName)
-    writer.field("enrolsMachines", enrolsMachines)
-    writer.endObject()
-  }
 }
 
 extension EnableAccessRequest: @unsafe ProtobufCBacked {
@@ -3499,13 +3158,6 @@ extension EnableAccessRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.lifetime = Writing.timeout(lifetime)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("principal", principal)
-    writer.field("lifetime", lifetime)
-    writer.endObject()
-  }
 }
 
 extension DisableAccessRequest: @unsafe ProtobufCBacked {
@@ -3534,11 +3186,6 @@ extension DisableAccessRequest: @unsafe ProtobufCBacked {
   @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__disable_access_request__init(c)
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.endObject()
   }
 }
 
@@ -3576,13 +3223,6 @@ extension AccessStatus: @unsafe ProtobufCBacked {
     if let token {
       unsafe c.pointee.token = Writing.message(token)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("enabled", enabled)
-    writer.field("token", token)
-    writer.endObject()
   }
 }
 
@@ -3625,14 +3265,6 @@ extension CheckAccessRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.principal = Writing.bytes(principal)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("method", method)
-    writer.field("resource", resource)
-    writer.field("principal", principal)
-    writer.endObject()
-  }
 }
 
 extension CheckAccessResponse: @unsafe ProtobufCBacked {
@@ -3674,15 +3306,6 @@ extension CheckAccessResponse: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.access_enabled = accessEnabled ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("allowed", allowed)
-    writer.field("binding", binding)
-    writer.field("reason", reason)
-    writer.field("accessEnabled", accessEnabled)
-    writer.endObject()
-  }
 }
 
 extension GetAccessReportRequest: @unsafe ProtobufCBacked {
@@ -3711,11 +3334,6 @@ extension GetAccessReportRequest: @unsafe ProtobufCBacked {
   @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__get_access_report_request__init(c)
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.endObject()
   }
 }
 
@@ -3776,16 +3394,6 @@ extension AccessReport: @unsafe ProtobufCBacked {
       unsafe c.pointee.obstacles = Writing.all(obstacles)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("enabled", enabled)
-    writer.field("callers", callers)
-    writer.field("workers", workers)
-    writer.field("silentNodes", silentNodes)
-    writer.field("obstacles", obstacles)
-    writer.endObject()
-  }
 }
 
 extension AccessReport.Caller: @unsafe ProtobufCBacked {
@@ -3834,16 +3442,6 @@ extension AccessReport.Caller: @unsafe ProtobufCBacked {
     unsafe c.pointee.calls = calls
     unsafe c.pointee.open_streams = openStreams
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("principal", principal)
-    writer.field("peer", peer)
-    writer.field("methods", methods)
-    writer.field("calls", calls)
-    writer.field("openStreams", openStreams)
-    writer.endObject()
-  }
 }
 
 extension AccessReport.Session: @unsafe ProtobufCBacked {
@@ -3884,14 +3482,6 @@ extension AccessReport.Session: @unsafe ProtobufCBacked {
     if !host.isEmpty {
       unsafe c.pointee.host = Writing.bytes(host)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("worker", worker)
-    writer.field("principal", principal)
-    writer.field("host", host)
-    writer.endObject()
   }
 }
 
@@ -3975,25 +3565,6 @@ extension AuditEvent: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.truncated = truncated ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("id", id)
-    writer.field("time", time)
-    writer.field("principal", principal)
-    writer.field("method", method)
-    writer.field("subject", subject)
-    writer.field("code", code)
-    writer.field("reason", reason)
-    writer.field("peer", peer)
-    writer.field("note", note)
-    writer.field("count", count)
-    writer.field("displayName", displayName)
-    writer.field("changes", changes)
-    writer.field("execution", execution)
-    writer.field("truncated", truncated)
-    writer.endObject()
-  }
 }
 
 extension ListAuditEventsRequest: @unsafe ProtobufCBacked {
@@ -4036,15 +3607,6 @@ extension ListAuditEventsRequest: @unsafe ProtobufCBacked {
     if !orderBy.isEmpty {
       unsafe c.pointee.order_by = Writing.bytes(orderBy)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.field("filter", filter)
-    writer.field("orderBy", orderBy)
-    writer.endObject()
   }
 }
 
@@ -4091,14 +3653,6 @@ extension ListAuditEventsResponse: @unsafe ProtobufCBacked {
     if let note {
       unsafe c.pointee.note = Writing.message(note)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("events", events)
-    writer.field("nextPageToken", nextPageToken)
-    writer.field("note", note)
-    writer.endObject()
   }
 }
 
@@ -4264,34 +3818,6 @@ extension Team: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.lost_approver = lostApprover ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("id", id)
-    writer.field("version", version)
-    writer.field("description", description)
-    writer.field("operators", operators)
-    writer.field("approvers", approvers)
-    writer.field("viewers", viewers)
-    writer.field("syncers", syncers)
-    writer.field("hosts", hosts)
-    writer.field("queues", queues)
-    writer.field("pools", pools)
-    writer.field("listens", listens)
-    writer.field("emits", emits)
-    writer.field("secrets", secrets)
-    writer.field("jobs", jobs)
-    writer.field("createTime", createTime)
-    writer.field("updateTime", updateTime)
-    writer.field("labels", labels: labels)
-    writer.field("creator", creator)
-    writer.field("lastSync", lastSync)
-    writer.field("reach", reach)
-    writer.field("warnings", warnings)
-    writer.field("lostApprover", lostApprover)
-    writer.endObject()
-  }
 }
 
 extension Team.Sync: @unsafe ProtobufCBacked {
@@ -4332,14 +3858,6 @@ extension Team.Sync: @unsafe ProtobufCBacked {
     if !error.isEmpty {
       unsafe c.pointee.error = Writing.bytes(error)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("time", time)
-    writer.field("commit", commit)
-    writer.field("error", error)
-    writer.endObject()
   }
 }
 
@@ -4419,18 +3937,6 @@ extension Team.Reach: @unsafe ProtobufCBacked {
       unsafe c.pointee.jobs = Writing.all(jobs)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("modules", modules)
-    writer.field("queues", queues)
-    writer.field("pools", pools)
-    writer.field("secrets", secrets)
-    writer.field("sharedHosts", sharedHosts)
-    writer.field("workers", workers)
-    writer.field("jobs", jobs)
-    writer.endObject()
-  }
 }
 
 extension CreateTeamRequest: @unsafe ProtobufCBacked {
@@ -4468,13 +3974,6 @@ extension CreateTeamRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("team", team)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension GetTeamRequest: @unsafe ProtobufCBacked {
@@ -4507,12 +4006,6 @@ extension GetTeamRequest: @unsafe ProtobufCBacked {
     if !team.isEmpty {
       unsafe c.pointee.team = Writing.bytes(team)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("team", team)
-    writer.endObject()
   }
 }
 
@@ -4557,15 +4050,6 @@ extension ListTeamsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.order_by = Writing.bytes(orderBy)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.field("filter", filter)
-    writer.field("orderBy", orderBy)
-    writer.endObject()
-  }
 }
 
 extension ListTeamsResponse: @unsafe ProtobufCBacked {
@@ -4605,13 +4089,6 @@ extension ListTeamsResponse: @unsafe ProtobufCBacked {
     if !nextPageToken.isEmpty {
       unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("teams", teams)
-    writer.field("nextPageToken", nextPageToken)
-    writer.endObject()
   }
 }
 
@@ -4656,15 +4133,6 @@ extension UpdateTeamRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("team", team)
-    writer.field("updateMask", mask: updateMask)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension DeleteTeamRequest: @unsafe ProtobufCBacked {
@@ -4701,14 +4169,6 @@ extension DeleteTeamRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("team", team)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
   }
 }
 
@@ -4748,12 +4208,5 @@ extension RecordSyncRequest: @unsafe ProtobufCBacked {
     if let sync {
       unsafe c.pointee.sync = Writing.message(sync)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("team", team)
-    writer.field("sync", sync)
-    writer.endObject()
   }
 }

@@ -1,6 +1,6 @@
 // Made by tools/generate from proto/carillon/v1/cluster.proto; do not edit.
 // swift-format-ignore-file
-internal import CMessages
+internal import CWireMessages
 internal import CProtobufC
 public import Units
 
@@ -1326,49 +1326,6 @@ extension ClusterMember: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.insecure = insecure ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("id", id)
-    writer.field("role", role)
-    writer.field("voter", voter)
-    writer.field("address", address)
-    writer.field("up", up)
-    writer.field("seenTime", seenTime)
-    writer.field("applied", applied)
-    writer.field("committed", committed)
-    writer.field("persisted", persisted)
-    writer.field("lag", lag)
-    writer.field("logBytes", logBytes)
-    writer.field("stateBytes", stateBytes)
-    writer.field("version", version)
-    writer.field("workers", workers)
-    writer.field("workersBusy", workersBusy)
-    writer.field("uptime", uptime)
-    writer.field("incarnation", incarnation)
-    writer.field("snapshotPercent", snapshotPercent)
-    writer.field("promotes", promotes)
-    writer.field("replaces", replaces)
-    writer.field("roundTrip", roundTrip)
-    writer.field("term", term)
-    writer.field("draining", draining)
-    writer.field("match", match)
-    writer.field("agreedIndex", agreedIndex)
-    writer.field("sinceTime", sinceTime)
-    writer.field("freeBytes", freeBytes)
-    writer.field("disk", disk)
-    writer.field("slowTurns", slowTurns)
-    writer.field("certificateEndTime", certificateEndTime)
-    writer.field("transport", transport)
-    writer.field("consoleUrl", consoleUrl)
-    writer.field("certificates", certificates)
-    writer.field("impairment", impairment)
-    writer.field("syncDuration", syncDuration)
-    writer.field("remaining", remaining)
-    writer.field("insecure", insecure)
-    writer.endObject()
-  }
 }
 
 extension CertificateTerm: @unsafe ProtobufCBacked {
@@ -1412,15 +1369,6 @@ extension CertificateTerm: @unsafe ProtobufCBacked {
       unsafe c.pointee.end_time = Writing.instant(endTime)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("use", use)
-    writer.field("subject", subject)
-    writer.field("startTime", startTime)
-    writer.field("endTime", endTime)
-    writer.endObject()
-  }
 }
 
 extension GetStatusRequest: @unsafe ProtobufCBacked {
@@ -1455,14 +1403,6 @@ extension GetStatusRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.local = local ? 1 : 0
     unsafe c.pointee.alerts = alerts ? 1 : 0
     unsafe c.pointee.omit_jobs = omitJobs ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("local", local)
-    writer.field("alerts", alerts)
-    writer.field("omitJobs", omitJobs)
-    writer.endObject()
   }
 }
 
@@ -1516,17 +1456,6 @@ extension Alert: @unsafe ProtobufCBacked {
     if let health {
       unsafe c.pointee.health = Writing.message(health)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("kind", kind)
-    writer.field("subject", subject)
-    writer.field("message", message)
-    writer.field("nextStep", nextStep)
-    writer.field("time", time)
-    writer.field("health", health)
-    writer.endObject()
   }
 }
 
@@ -1681,44 +1610,6 @@ extension ClusterStatus: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.insecure = insecure ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("cluster", cluster)
-    writer.field("leader", leader)
-    writer.field("term", term)
-    writer.field("leaderSinceTime", leaderSinceTime)
-    writer.field("members", members)
-    writer.field("voters", voters)
-    writer.field("votersUp", votersUp)
-    writer.field("tolerates", tolerates)
-    writer.field("queues", queues)
-    writer.field("deadLetters", deadLetters)
-    writer.field("lateP99", lateP99)
-    writer.field("freezes", freezes)
-    writer.field("held", held)
-    writer.field("node", node)
-    writer.field("machineVersion", machineVersion)
-    writer.field("zones", zones)
-    writer.field("time", time)
-    writer.field("committed", committed)
-    writer.field("executions", executions)
-    writer.field("warnings", warnings)
-    writer.field("changeInProgress", changeInProgress)
-    writer.field("schedules", schedules)
-    writer.field("jobs", jobs)
-    writer.field("workers", workers)
-    writer.field("events", events)
-    writer.field("idempotencyKeys", idempotencyKeys)
-    writer.field("maxIdempotencyKeys", maxIdempotencyKeys)
-    writer.field("alerts", alerts)
-    writer.field("alertCounts", alertCounts)
-    writer.field("warningDetails", warningDetails)
-    writer.field("stallDuration", stallDuration)
-    writer.field("lastBackupTime", lastBackupTime)
-    writer.field("insecure", insecure)
-    writer.endObject()
-  }
 }
 
 extension ListMembersRequest: @unsafe ProtobufCBacked {
@@ -1747,11 +1638,6 @@ extension ListMembersRequest: @unsafe ProtobufCBacked {
   @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_members_request__init(c)
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.endObject()
   }
 }
 
@@ -1793,14 +1679,6 @@ extension ListMembersResponse: @unsafe ProtobufCBacked {
     unsafe c.pointee.configuration_index = configurationIndex
     unsafe c.pointee.joint = joint ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("members", members)
-    writer.field("configurationIndex", configurationIndex)
-    writer.field("joint", joint)
-    writer.endObject()
-  }
 }
 
 extension GetEndpointsRequest: @unsafe ProtobufCBacked {
@@ -1835,13 +1713,6 @@ extension GetEndpointsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.known_tag = Writing.bytes(knownTag)
     }
     unsafe c.pointee.include_urls = includeUrls ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("knownTag", knownTag)
-    writer.field("includeUrls", includeUrls)
-    writer.endObject()
   }
 }
 
@@ -1902,18 +1773,6 @@ extension Endpoints: @unsafe ProtobufCBacked {
       unsafe c.pointee.urls = Writing.all(urls)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("cluster", cluster)
-    writer.field("addresses", addresses)
-    writer.field("configurationIndex", configurationIndex)
-    writer.field("healthy", healthy)
-    writer.field("tag", tag)
-    writer.field("url", url)
-    writer.field("urls", urls)
-    writer.endObject()
-  }
 }
 
 extension AddMemberRequest: @unsafe ProtobufCBacked {
@@ -1957,16 +1816,6 @@ extension AddMemberRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.learner = learner ? 1 : 0
     unsafe c.pointee.expected_configuration_index = expectedConfigurationIndex
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("address", address)
-    writer.field("name", name)
-    writer.field("validateOnly", validateOnly)
-    writer.field("learner", learner)
-    writer.field("expectedConfigurationIndex", expectedConfigurationIndex)
-    writer.endObject()
-  }
 }
 
 extension PromoteMemberRequest: @unsafe ProtobufCBacked {
@@ -2003,14 +1852,6 @@ extension PromoteMemberRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
     unsafe c.pointee.expected_configuration_index = expectedConfigurationIndex
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("member", member)
-    writer.field("validateOnly", validateOnly)
-    writer.field("expectedConfigurationIndex", expectedConfigurationIndex)
-    writer.endObject()
   }
 }
 
@@ -2051,14 +1892,6 @@ extension MoveMemberRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("member", member)
-    writer.field("address", address)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension RemoveMemberRequest: @unsafe ProtobufCBacked {
@@ -2095,14 +1928,6 @@ extension RemoveMemberRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
     unsafe c.pointee.expected_configuration_index = expectedConfigurationIndex
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("member", member)
-    writer.field("validateOnly", validateOnly)
-    writer.field("expectedConfigurationIndex", expectedConfigurationIndex)
-    writer.endObject()
   }
 }
 
@@ -2149,16 +1974,6 @@ extension ReplaceMemberRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
     unsafe c.pointee.expected_configuration_index = expectedConfigurationIndex
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("member", member)
-    writer.field("address", address)
-    writer.field("name", name)
-    writer.field("validateOnly", validateOnly)
-    writer.field("expectedConfigurationIndex", expectedConfigurationIndex)
-    writer.endObject()
-  }
 }
 
 extension ReplaceMemberResponse: @unsafe ProtobufCBacked {
@@ -2198,14 +2013,6 @@ extension ReplaceMemberResponse: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.configuration_index = configurationIndex
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("step", step)
-    writer.field("member", member)
-    writer.field("configurationIndex", configurationIndex)
-    writer.endObject()
-  }
 }
 
 extension TransferLeadershipRequest: @unsafe ProtobufCBacked {
@@ -2238,12 +2045,6 @@ extension TransferLeadershipRequest: @unsafe ProtobufCBacked {
     if !member.isEmpty {
       unsafe c.pointee.member = Writing.bytes(member)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("member", member)
-    writer.endObject()
   }
 }
 
@@ -2284,14 +2085,6 @@ extension TransferLeadershipResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.took = Writing.timeout(took)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("leader", leader)
-    writer.field("term", term)
-    writer.field("took", took)
-    writer.endObject()
-  }
 }
 
 extension CheckConsistencyRequest: @unsafe ProtobufCBacked {
@@ -2322,12 +2115,6 @@ extension CheckConsistencyRequest: @unsafe ProtobufCBacked {
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__check_consistency_request__init(c)
     unsafe c.pointee.full = full ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("full", full)
-    writer.endObject()
   }
 }
 
@@ -2368,14 +2155,6 @@ extension CheckConsistencyResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_digests = digests.count
       unsafe c.pointee.digests = Writing.messages(digests)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("index", index)
-    writer.field("consistent", consistent)
-    writer.field("digests", digests)
-    writer.endObject()
   }
 }
 
@@ -2424,16 +2203,6 @@ extension CheckConsistencyResponse.NodeDigest: @unsafe ProtobufCBacked {
       unsafe c.pointee.contents = Writing.bytes(contents)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("node", node)
-    writer.field("digest", digest)
-    writer.field("equal", equal)
-    writer.field("note", note)
-    writer.field("contents", contents)
-    writer.endObject()
-  }
 }
 
 extension ConfirmTimeRequest: @unsafe ProtobufCBacked {
@@ -2464,12 +2233,6 @@ extension ConfirmTimeRequest: @unsafe ProtobufCBacked {
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__confirm_time_request__init(c)
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
   }
 }
 
@@ -2507,13 +2270,6 @@ extension ConfirmTimeResponse: @unsafe ProtobufCBacked {
     if let time {
       unsafe c.pointee.time = Writing.instant(time)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("previousTime", previousTime)
-    writer.field("time", time)
-    writer.endObject()
   }
 }
 
@@ -2555,16 +2311,6 @@ extension ReleaseRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.loss_time = Writing.instant(lossTime)
     }
     unsafe c.pointee.repeat_runs = repeatRuns ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("validateOnly", validateOnly)
-    writer.field("makeUp", makeUp)
-    writer.field("rerunRunning", rerunRunning)
-    writer.field("lossTime", lossTime)
-    writer.field("repeatRuns", repeatRuns)
-    writer.endObject()
   }
 }
 
@@ -2625,18 +2371,6 @@ extension ReleaseResponse: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.possible_run_count = possibleRunCount
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("held", held)
-    writer.field("snapshotTime", snapshotTime)
-    writer.field("running", running)
-    writer.field("dueTimes", dueTimes)
-    writer.field("range", range)
-    writer.field("possibleRuns", possibleRuns)
-    writer.field("possibleRunCount", possibleRunCount)
-    writer.endObject()
-  }
 }
 
 extension ReleaseResponse.PossibleRuns: @unsafe ProtobufCBacked {
@@ -2684,16 +2418,6 @@ extension ReleaseResponse.PossibleRuns: @unsafe ProtobufCBacked {
       unsafe c.pointee.last_time = Writing.instant(lastTime)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("job", job)
-    writer.field("schedule", schedule)
-    writer.field("count", count)
-    writer.field("firstTime", firstTime)
-    writer.field("lastTime", lastTime)
-    writer.endObject()
-  }
 }
 
 extension UpdateZonesRequest: @unsafe ProtobufCBacked {
@@ -2730,14 +2454,6 @@ extension UpdateZonesRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.force = force ? 1 : 0
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("bundle", bundle)
-    writer.field("force", force)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
   }
 }
 
@@ -2781,13 +2497,6 @@ extension UpdateZonesResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.moves = Writing.messages(moves)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("zones", zones)
-    writer.field("moves", moves)
-    writer.endObject()
-  }
 }
 
 extension UpdateZonesResponse.Move: @unsafe ProtobufCBacked {
@@ -2829,14 +2538,6 @@ extension UpdateZonesResponse.Move: @unsafe ProtobufCBacked {
       unsafe c.pointee.after_time = Writing.instant(afterTime)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("schedule", schedule)
-    writer.field("beforeTime", beforeTime)
-    writer.field("afterTime", afterTime)
-    writer.endObject()
-  }
 }
 
 extension GetZonesRequest: @unsafe ProtobufCBacked {
@@ -2865,11 +2566,6 @@ extension GetZonesRequest: @unsafe ProtobufCBacked {
   @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__get_zones_request__init(c)
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.endObject()
   }
 }
 
@@ -2916,14 +2612,5 @@ extension ZoneData: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_names = names.count
       unsafe c.pointee.names = Writing.all(names)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("hash", hash)
-    writer.field("release", release)
-    writer.field("zones", zones)
-    writer.field("names", names)
-    writer.endObject()
   }
 }

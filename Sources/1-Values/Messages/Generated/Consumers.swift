@@ -1,6 +1,6 @@
 // Made by tools/generate from proto/carillon/v1/consumers.proto; do not edit.
 // swift-format-ignore-file
-internal import CMessages
+internal import CWireMessages
 internal import CProtobufC
 public import Units
 
@@ -913,54 +913,6 @@ extension Consumer: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.expired_dead_letters = expiredDeadLetters
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("id", id)
-    writer.field("version", version)
-    writer.field("mode", mode)
-    writer.field("filter", filter)
-    writer.field("maxInFlight", maxInFlight)
-    writer.field("maxDeliveries", maxDeliveries)
-    writer.field("acknowledgeTimeout", acknowledgeTimeout)
-    writer.field("backoff", backoff)
-    writer.field("description", description)
-    writer.field("pause", pause)
-    writer.field("job", job)
-    writer.field("coalesce", coalesce)
-    writer.field("reenter", reenter)
-    writer.field("laggingAfter", laggingAfter)
-    writer.field("createTime", createTime)
-    writer.field("updateTime", updateTime)
-    writer.field("labels", labels: labels)
-    writer.field("creator", creator)
-    switch start {
-    case .startOffset(let value):
-      writer.present("startOffset", value)
-    case .startTime(let value):
-      writer.present("startTime", value)
-    case nil: break
-    }
-    writer.field("acknowledgedOffset", acknowledgedOffset)
-    writer.field("deliveredOffset", deliveredOffset)
-    writer.field("lag", lag)
-    writer.field("inFlight", inFlight)
-    writer.field("deadLetters", deadLetters)
-    writer.field("oldestPendingTime", oldestPendingTime)
-    writer.field("cutTime", cutTime)
-    writer.field("redeliveries", redeliveries)
-    writer.field("lost", lost)
-    writer.field("counting", counting)
-    writer.field("acknowledged", acknowledged)
-    writer.field("coalesced", coalesced)
-    writer.field("waiting", waiting)
-    writer.field("lastDeliveryTime", lastDeliveryTime)
-    writer.field("lagging", lagging)
-    writer.field("author", author)
-    writer.field("expiredDeadLetters", expiredDeadLetters)
-    writer.endObject()
-  }
 }
 
 extension CreateConsumerRequest: @unsafe ProtobufCBacked {
@@ -998,13 +950,6 @@ extension CreateConsumerRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("consumer", consumer)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension GetConsumerRequest: @unsafe ProtobufCBacked {
@@ -1037,12 +982,6 @@ extension GetConsumerRequest: @unsafe ProtobufCBacked {
     if !consumer.isEmpty {
       unsafe c.pointee.consumer = Writing.bytes(consumer)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("consumer", consumer)
-    writer.endObject()
   }
 }
 
@@ -1087,15 +1026,6 @@ extension ListConsumersRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.order_by = Writing.bytes(orderBy)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.field("filter", filter)
-    writer.field("orderBy", orderBy)
-    writer.endObject()
-  }
 }
 
 extension ListConsumersResponse: @unsafe ProtobufCBacked {
@@ -1135,13 +1065,6 @@ extension ListConsumersResponse: @unsafe ProtobufCBacked {
     if !nextPageToken.isEmpty {
       unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("consumers", consumers)
-    writer.field("nextPageToken", nextPageToken)
-    writer.endObject()
   }
 }
 
@@ -1186,15 +1109,6 @@ extension UpdateConsumerRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("consumer", consumer)
-    writer.field("updateMask", mask: updateMask)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension DeleteConsumerRequest: @unsafe ProtobufCBacked {
@@ -1231,14 +1145,6 @@ extension DeleteConsumerRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("consumer", consumer)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
   }
 }
 
@@ -1281,14 +1187,6 @@ extension PauseConsumerRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.until_time = Writing.instant(untilTime)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("consumer", consumer)
-    writer.field("note", note)
-    writer.field("untilTime", untilTime)
-    writer.endObject()
-  }
 }
 
 extension ResumeConsumerRequest: @unsafe ProtobufCBacked {
@@ -1321,12 +1219,6 @@ extension ResumeConsumerRequest: @unsafe ProtobufCBacked {
     if !consumer.isEmpty {
       unsafe c.pointee.consumer = Writing.bytes(consumer)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("consumer", consumer)
-    writer.endObject()
   }
 }
 
@@ -1379,20 +1271,6 @@ extension SeekConsumerRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.expected_version = expectedVersion
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("consumer", consumer)
-    switch to {
-    case .offset(let value):
-      writer.present("offset", value)
-    case .time(let value):
-      writer.present("time", value)
-    case nil: break
-    }
-    writer.field("expectedVersion", expectedVersion)
-    writer.endObject()
-  }
 }
 
 extension Delivery: @unsafe ProtobufCBacked {
@@ -1440,16 +1318,6 @@ extension Delivery: @unsafe ProtobufCBacked {
       unsafe c.pointee.acknowledge_timeout = Writing.timeout(acknowledgeTimeout)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("event", event)
-    writer.field("token", token)
-    writer.field("count", count)
-    writer.field("deadlineTime", deadlineTime)
-    writer.field("acknowledgeTimeout", acknowledgeTimeout)
-    writer.endObject()
-  }
 }
 
 extension FetchRequest: @unsafe ProtobufCBacked {
@@ -1488,14 +1356,6 @@ extension FetchRequest: @unsafe ProtobufCBacked {
     if let wait {
       unsafe c.pointee.wait = Writing.timeout(wait)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("consumer", consumer)
-    writer.field("count", count)
-    writer.field("wait", wait)
-    writer.endObject()
   }
 }
 
@@ -1539,13 +1399,6 @@ extension FetchResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.gap = Writing.message(gap)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("deliveries", deliveries)
-    writer.field("gap", gap)
-    writer.endObject()
-  }
 }
 
 extension DeliveryMark: @unsafe ProtobufCBacked {
@@ -1578,13 +1431,6 @@ extension DeliveryMark: @unsafe ProtobufCBacked {
     unsafe carillon__v1__delivery_mark__init(c)
     unsafe c.pointee.offset = offset
     unsafe c.pointee.token = token
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("offset", offset)
-    writer.field("token", token)
-    writer.endObject()
   }
 }
 
@@ -1643,23 +1489,6 @@ extension ConsumeRequest: @unsafe ProtobufCBacked {
     case nil: break
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("sequence", sequence)
-    switch message {
-    case .open(let value):
-      writer.present("open", value)
-    case .credit(let value):
-      writer.present("credit", value)
-    case .acknowledge(let value):
-      writer.present("acknowledge", value)
-    case .reject(let value):
-      writer.present("reject", value)
-    case nil: break
-    }
-    writer.endObject()
-  }
 }
 
 extension ConsumeRequest.Open: @unsafe ProtobufCBacked {
@@ -1693,12 +1522,6 @@ extension ConsumeRequest.Open: @unsafe ProtobufCBacked {
       unsafe c.pointee.consumer = Writing.bytes(consumer)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("consumer", consumer)
-    writer.endObject()
-  }
 }
 
 extension ConsumeRequest.Credit: @unsafe ProtobufCBacked {
@@ -1729,12 +1552,6 @@ extension ConsumeRequest.Credit: @unsafe ProtobufCBacked {
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__consume_request__credit__init(c)
     unsafe c.pointee.count = count
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("count", count)
-    writer.endObject()
   }
 }
 
@@ -1771,12 +1588,6 @@ extension ConsumeRequest.Marks: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_marks = marks.count
       unsafe c.pointee.marks = Writing.messages(marks)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("marks", marks)
-    writer.endObject()
   }
 }
 
@@ -1823,15 +1634,6 @@ extension ConsumeRequest.Rejection: @unsafe ProtobufCBacked {
       unsafe c.pointee.reason = Writing.bytes(reason)
     }
     unsafe c.pointee.final = final ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("marks", marks)
-    writer.field("delay", delay)
-    writer.field("reason", reason)
-    writer.field("final", final)
-    writer.endObject()
   }
 }
 
@@ -1888,22 +1690,6 @@ extension ConsumeResponse: @unsafe ProtobufCBacked {
     case nil: break
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    switch message {
-    case .delivery(let value):
-      writer.present("delivery", value)
-    case .result(let value):
-      writer.present("result", value)
-    case .gap(let value):
-      writer.present("gap", value)
-    case .mark(let value):
-      writer.present("mark", value)
-    case nil: break
-    }
-    writer.endObject()
-  }
 }
 
 extension ConsumeResponse.Result: @unsafe ProtobufCBacked {
@@ -1948,14 +1734,6 @@ extension ConsumeResponse.Result: @unsafe ProtobufCBacked {
       unsafe c.pointee.unknown = Writing.messages(unknown)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("sequence", sequence)
-    writer.field("error", error)
-    writer.field("unknown", unknown)
-    writer.endObject()
-  }
 }
 
 extension AcknowledgeRequest: @unsafe ProtobufCBacked {
@@ -1998,14 +1776,6 @@ extension AcknowledgeRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.up_to_offset = upToOffset
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("consumer", consumer)
-    writer.field("marks", marks)
-    writer.field("upToOffset", upToOffset)
-    writer.endObject()
-  }
 }
 
 extension AcknowledgeResponse: @unsafe ProtobufCBacked {
@@ -2043,13 +1813,6 @@ extension AcknowledgeResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_unknown = unknown.count
       unsafe c.pointee.unknown = Writing.messages(unknown)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("acknowledgedOffset", acknowledgedOffset)
-    writer.field("unknown", unknown)
-    writer.endObject()
   }
 }
 
@@ -2101,16 +1864,6 @@ extension RejectRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.final = final ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("consumer", consumer)
-    writer.field("marks", marks)
-    writer.field("delay", delay)
-    writer.field("reason", reason)
-    writer.field("final", final)
-    writer.endObject()
-  }
 }
 
 extension RejectResponse: @unsafe ProtobufCBacked {
@@ -2146,12 +1899,6 @@ extension RejectResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_unknown = unknown.count
       unsafe c.pointee.unknown = Writing.messages(unknown)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("unknown", unknown)
-    writer.endObject()
   }
 }
 
@@ -2193,13 +1940,6 @@ extension ReleaseDeliveriesRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.marks = Writing.messages(marks)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("consumer", consumer)
-    writer.field("marks", marks)
-    writer.endObject()
-  }
 }
 
 extension ReleaseDeliveriesResponse: @unsafe ProtobufCBacked {
@@ -2235,12 +1975,6 @@ extension ReleaseDeliveriesResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_unknown = unknown.count
       unsafe c.pointee.unknown = Writing.messages(unknown)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("unknown", unknown)
-    writer.endObject()
   }
 }
 
@@ -2286,14 +2020,6 @@ extension ExtendDeliveriesRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.duration = Writing.timeout(duration)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("consumer", consumer)
-    writer.field("marks", marks)
-    writer.field("duration", duration)
-    writer.endObject()
-  }
 }
 
 extension ExtendDeliveriesResponse: @unsafe ProtobufCBacked {
@@ -2333,13 +2059,6 @@ extension ExtendDeliveriesResponse: @unsafe ProtobufCBacked {
     if let deadlineTime {
       unsafe c.pointee.deadline_time = Writing.instant(deadlineTime)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("unknown", unknown)
-    writer.field("deadlineTime", deadlineTime)
-    writer.endObject()
   }
 }
 
@@ -2385,15 +2104,6 @@ extension DeadLetter: @unsafe ProtobufCBacked {
     if let time {
       unsafe c.pointee.time = Writing.instant(time)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("event", event)
-    writer.field("deliveries", deliveries)
-    writer.field("reason", reason)
-    writer.field("time", time)
-    writer.endObject()
   }
 }
 
@@ -2442,16 +2152,6 @@ extension ListDeadLettersRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.consumer = Writing.bytes(consumer)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.field("filter", filter)
-    writer.field("orderBy", orderBy)
-    writer.field("consumer", consumer)
-    writer.endObject()
-  }
 }
 
 extension ListDeadLettersResponse: @unsafe ProtobufCBacked {
@@ -2491,13 +2191,6 @@ extension ListDeadLettersResponse: @unsafe ProtobufCBacked {
     if !nextPageToken.isEmpty {
       unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("deadLetters", deadLetters)
-    writer.field("nextPageToken", nextPageToken)
-    writer.endObject()
   }
 }
 
@@ -2540,14 +2233,6 @@ extension RequeueDeadLettersRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("consumer", consumer)
-    writer.field("selection", selection)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension DiscardDeadLettersRequest: @unsafe ProtobufCBacked {
@@ -2588,13 +2273,5 @@ extension DiscardDeadLettersRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.selection = Writing.message(selection)
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("consumer", consumer)
-    writer.field("selection", selection)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
   }
 }

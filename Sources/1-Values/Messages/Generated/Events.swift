@@ -1,6 +1,6 @@
 // Made by tools/generate from proto/carillon/v1/events.proto; do not edit.
 // swift-format-ignore-file
-internal import CMessages
+internal import CWireMessages
 internal import CProtobufC
 public import Units
 
@@ -740,29 +740,6 @@ extension Event: @unsafe ProtobufCBacked {
       unsafe c.pointee.not_before_time = Writing.instant(notBeforeTime)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("id", id)
-    writer.field("offset", offset)
-    writer.field("name", name)
-    writer.field("payload", json: payload, contentType: contentType)
-    writer.field("contentType", contentType)
-    writer.field("source", source)
-    writer.field("key", key)
-    writer.field("time", time)
-    writer.field("causation", causation)
-    writer.field("correlation", correlation)
-    writer.field("system", system)
-    writer.field("replayed", replayed)
-    writer.field("creator", creator)
-    writer.field("headers", labels: headers)
-    writer.field("executions", executions)
-    writer.field("trace", trace)
-    writer.field("redacted", redacted)
-    writer.field("notBeforeTime", notBeforeTime)
-    writer.endObject()
-  }
 }
 
 extension PublishEventsRequest: @unsafe ProtobufCBacked {
@@ -800,13 +777,6 @@ extension PublishEventsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.events = Writing.messages(events)
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("events", events)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
   }
 }
 
@@ -847,13 +817,6 @@ extension PublishEventsResponse: @unsafe ProtobufCBacked {
     if !challenge.isEmpty {
       unsafe c.pointee.challenge = Writing.bytes(challenge)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("items", items)
-    writer.field("challenge", challenge)
-    writer.endObject()
   }
 }
 
@@ -899,15 +862,6 @@ extension PublishEventsResponse.Item: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.duplicate = duplicate ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("id", id)
-    writer.field("offset", offset)
-    writer.field("executions", executions)
-    writer.field("duplicate", duplicate)
-    writer.endObject()
-  }
 }
 
 extension GetEventRequest: @unsafe ProtobufCBacked {
@@ -941,12 +895,6 @@ extension GetEventRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.event = Writing.bytes(event)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("event", event)
-    writer.endObject()
-  }
 }
 
 extension CancelEventRequest: @unsafe ProtobufCBacked {
@@ -979,12 +927,6 @@ extension CancelEventRequest: @unsafe ProtobufCBacked {
     if !event.isEmpty {
       unsafe c.pointee.event = Writing.bytes(event)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("event", event)
-    writer.endObject()
   }
 }
 
@@ -1035,16 +977,6 @@ extension EventFilter: @unsafe ProtobufCBacked {
       unsafe c.pointee.predicate = Writing.bytes(predicate)
     }
     unsafe c.pointee.include_system = includeSystem ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("names", names)
-    writer.field("source", source)
-    writer.field("key", key)
-    writer.field("predicate", predicate)
-    writer.field("includeSystem", includeSystem)
-    writer.endObject()
   }
 }
 
@@ -1100,19 +1032,6 @@ extension ListEventsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.source = Writing.bytes(source)
     }
     unsafe c.pointee.delayed = delayed ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.field("filter", filter)
-    writer.field("orderBy", orderBy)
-    writer.field("name", name)
-    writer.field("omitPayloads", omitPayloads)
-    writer.field("source", source)
-    writer.field("delayed", delayed)
-    writer.endObject()
   }
 }
 
@@ -1173,18 +1092,6 @@ extension ListEventsResponse: @unsafe ProtobufCBacked {
     unsafe c.pointee.last_offset = lastOffset
     unsafe c.pointee.delayed_count = delayedCount
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("events", events)
-    writer.field("nextPageToken", nextPageToken)
-    writer.field("counts", counts)
-    writer.field("note", note)
-    writer.field("firstOffset", firstOffset)
-    writer.field("lastOffset", lastOffset)
-    writer.field("delayedCount", delayedCount)
-    writer.endObject()
-  }
 }
 
 extension SubscribeRequest: @unsafe ProtobufCBacked {
@@ -1240,21 +1147,6 @@ extension SubscribeRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.history_only = historyOnly ? 1 : 0
     unsafe c.pointee.progress_marks = progressMarks ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    switch start {
-    case .offset(let value):
-      writer.present("offset", value)
-    case .startTime(let value):
-      writer.present("startTime", value)
-    case nil: break
-    }
-    writer.field("filter", filter)
-    writer.field("historyOnly", historyOnly)
-    writer.field("progressMarks", progressMarks)
-    writer.endObject()
-  }
 }
 
 extension SubscribeResponse: @unsafe ProtobufCBacked {
@@ -1305,20 +1197,6 @@ extension SubscribeResponse: @unsafe ProtobufCBacked {
     case nil: break
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    switch item {
-    case .event(let value):
-      writer.present("event", value)
-    case .gap(let value):
-      writer.present("gap", value)
-    case .mark(let value):
-      writer.present("mark", value)
-    case nil: break
-    }
-    writer.endObject()
-  }
 }
 
 extension SubscribeResponse.Gap: @unsafe ProtobufCBacked {
@@ -1358,15 +1236,6 @@ extension SubscribeResponse.Gap: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.count = count
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("firstOffset", firstOffset)
-    writer.field("lastOffset", lastOffset)
-    writer.field("reason", reason)
-    writer.field("count", count)
-    writer.endObject()
-  }
 }
 
 extension SubscribeResponse.Mark: @unsafe ProtobufCBacked {
@@ -1399,13 +1268,6 @@ extension SubscribeResponse.Mark: @unsafe ProtobufCBacked {
     unsafe carillon__v1__subscribe_response__mark__init(c)
     unsafe c.pointee.offset = offset
     unsafe c.pointee.live = live ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("offset", offset)
-    writer.field("live", live)
-    writer.endObject()
   }
 }
 
@@ -1444,14 +1306,6 @@ extension TraceEventRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.depth = depth
     unsafe c.pointee.limit = limit
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("id", id)
-    writer.field("depth", depth)
-    writer.field("limit", limit)
-    writer.endObject()
-  }
 }
 
 extension TraceEventResponse: @unsafe ProtobufCBacked {
@@ -1489,13 +1343,6 @@ extension TraceEventResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.nodes = Writing.messages(nodes)
     }
     unsafe c.pointee.more = more
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("nodes", nodes)
-    writer.field("more", more)
-    writer.endObject()
   }
 }
 
@@ -1557,23 +1404,6 @@ extension TraceEventResponse.Node: @unsafe ProtobufCBacked {
     case nil: break
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("id", id)
-    writer.field("parent", parent)
-    writer.field("depth", depth)
-    switch kind {
-    case .event(let value):
-      writer.present("event", value)
-    case .execution(let value):
-      writer.present("execution", value)
-    case .stopped(let value):
-      writer.present("stopped", value)
-    case nil: break
-    }
-    writer.endObject()
-  }
 }
 
 extension TraceEventResponse.TracedEvent: @unsafe ProtobufCBacked {
@@ -1616,15 +1446,6 @@ extension TraceEventResponse.TracedEvent: @unsafe ProtobufCBacked {
     if let time {
       unsafe c.pointee.time = Writing.instant(time)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("offset", offset)
-    writer.field("key", key)
-    writer.field("time", time)
-    writer.endObject()
   }
 }
 
@@ -1682,18 +1503,6 @@ extension TraceEventResponse.TracedExecution: @unsafe ProtobufCBacked {
     if !error.isEmpty {
       unsafe c.pointee.error = Writing.bytes(error)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("job", job)
-    writer.field("state", state)
-    writer.field("duration", duration)
-    writer.field("schedule", schedule)
-    writer.field("dueTime", dueTime)
-    writer.field("lateness", lateness)
-    writer.field("error", error)
-    writer.endObject()
   }
 }
 
@@ -1763,24 +1572,6 @@ extension ReplayEventsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.rate = Writing.message(rate)
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("firstOffset", firstOffset)
-    writer.field("lastOffset", lastOffset)
-    writer.field("range", range)
-    writer.field("filter", filter)
-    switch into {
-    case .consumer(let value):
-      writer.present("consumer", value)
-    case .job(let value):
-      writer.present("job", value)
-    case nil: break
-    }
-    writer.field("rate", rate)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
   }
 }
 
@@ -1906,33 +1697,6 @@ extension EventType: @unsafe ProtobufCBacked {
       unsafe c.pointee.warnings = Writing.all(warnings)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("id", id)
-    writer.field("version", version)
-    writer.field("description", description)
-    writer.field("schema", json: schema, contentType: "")
-    writer.field("retention", retention)
-    writer.field("hardCapBytes", hardCapBytes)
-    writer.field("consumersWin", consumersWin)
-    writer.field("module", module)
-    writer.field("owner", owner)
-    writer.field("createTime", createTime)
-    writer.field("updateTime", updateTime)
-    writer.field("labels", labels: labels)
-    writer.field("creator", creator)
-    writer.field("firstOffset", firstOffset)
-    writer.field("count", count)
-    writer.field("bytes", bytes)
-    writer.field("system", system)
-    writer.field("emitters", emitters)
-    writer.field("listeners", listeners)
-    writer.field("consumers", consumers)
-    writer.field("warnings", warnings)
-    writer.endObject()
-  }
 }
 
 extension CreateEventTypeRequest: @unsafe ProtobufCBacked {
@@ -1970,13 +1734,6 @@ extension CreateEventTypeRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("eventType", eventType)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension GetEventTypeRequest: @unsafe ProtobufCBacked {
@@ -2009,12 +1766,6 @@ extension GetEventTypeRequest: @unsafe ProtobufCBacked {
     if !eventType.isEmpty {
       unsafe c.pointee.event_type = Writing.bytes(eventType)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("eventType", eventType)
-    writer.endObject()
   }
 }
 
@@ -2059,15 +1810,6 @@ extension ListEventTypesRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.order_by = Writing.bytes(orderBy)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.field("filter", filter)
-    writer.field("orderBy", orderBy)
-    writer.endObject()
-  }
 }
 
 extension ListEventTypesResponse: @unsafe ProtobufCBacked {
@@ -2107,13 +1849,6 @@ extension ListEventTypesResponse: @unsafe ProtobufCBacked {
     if !nextPageToken.isEmpty {
       unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("eventTypes", eventTypes)
-    writer.field("nextPageToken", nextPageToken)
-    writer.endObject()
   }
 }
 
@@ -2158,15 +1893,6 @@ extension UpdateEventTypeRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("eventType", eventType)
-    writer.field("updateMask", mask: updateMask)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension DeleteEventTypeRequest: @unsafe ProtobufCBacked {
@@ -2203,13 +1929,5 @@ extension DeleteEventTypeRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("eventType", eventType)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
   }
 }

@@ -1,6 +1,6 @@
 // Made by tools/generate from proto/carillon/v1/executions.proto; do not edit.
 // swift-format-ignore-file
-internal import CMessages
+internal import CWireMessages
 internal import CProtobufC
 public import Units
 
@@ -2994,90 +2994,6 @@ extension Execution: @unsafe ProtobufCBacked {
     unsafe c.pointee.watched = watched ? 1 : 0
     unsafe c.pointee.dismissed = dismissed ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("id", id)
-    writer.field("state", state)
-    writer.field("job", job)
-    writer.field("jobVersion", jobVersion)
-    writer.field("queue", queue)
-    writer.field("priority", priority)
-    writer.field("attempt", attempt)
-    writer.field("maxAttempts", maxAttempts)
-    writer.field("payload", json: payload, contentType: contentType)
-    writer.field("contentType", contentType)
-    writer.field("result", json: result, contentType: resultContentType)
-    writer.field("resultContentType", resultContentType)
-    writer.field("error", error)
-    writer.field("waiting", waiting)
-    writer.field("cancelling", cancelling)
-    writer.field("createTime", createTime)
-    writer.field("labels", labels: labels)
-    writer.field("creator", creator)
-    writer.field("dueTime", dueTime)
-    writer.field("startTime", startTime)
-    writer.field("endTime", endTime)
-    writer.field("duration", duration)
-    writer.field("attempts", attempts)
-    writer.field("worker", worker)
-    writer.field("endReason", endReason)
-    writer.field("deadLetter", deadLetter)
-    writer.field("dedupKey", dedupKey)
-    writer.field("concurrencyKey", concurrencyKey)
-    writer.field("fairnessKey", fairnessKey)
-    writer.field("bundle", bundle)
-    writer.field("handler", handler)
-    writer.field("module", module)
-    writer.field("origin", origin)
-    writer.field("due", due)
-    writer.field("parent", parent)
-    writer.field("childPolicy", childPolicy)
-    writer.field("children", children)
-    writer.field("childrenOpen", childrenOpen)
-    writer.field("requeuedFrom", requeuedFrom)
-    writer.field("requeuedAs", requeuedAs)
-    writer.field("causation", causation)
-    writer.field("correlation", correlation)
-    writer.field("trace", trace)
-    writer.field("progress", progress)
-    writer.field("startByTime", startByTime)
-    writer.field("finishByTime", finishByTime)
-    writer.field("notBeforeTime", notBeforeTime)
-    writer.field("logBytes", logBytes)
-    writer.field("logDroppedBytes", logDroppedBytes)
-    writer.field("approval", approval)
-    writer.field("pools", pools)
-    writer.field("placement", placement)
-    writer.field("target", target)
-    writer.field("flowDepth", flowDepth)
-    writer.field("payloadBytes", payloadBytes)
-    writer.field("resultBytes", resultBytes)
-    writer.field("warnings", warnings)
-    writer.field("retry", retry)
-    writer.field("timeouts", timeouts)
-    writer.field("logs", logs)
-    writer.field("cancelReason", cancelReason)
-    writer.field("step", step)
-    writer.field("host", host)
-    writer.field("disposition", disposition)
-    writer.field("workerHost", workerHost)
-    writer.field("workerLostTime", workerLostTime)
-    writer.field("item", json: item, contentType: "")
-    writer.field("command", command)
-    writer.field("failedPart", failedPart)
-    writer.field("run", run)
-    writer.field("runHost", runHost)
-    writer.field("lostHosts", lostHosts)
-    writer.field("omittedHosts", omittedHosts)
-    writer.field("awaitingReboot", awaitingReboot)
-    writer.field("stopError", stopError)
-    writer.field("reportError", reportError)
-    writer.field("parameters", labels: parameters)
-    writer.field("watched", watched)
-    writer.field("dismissed", dismissed)
-    writer.endObject()
-  }
 }
 
 extension OmittedHosts: @unsafe ProtobufCBacked {
@@ -3117,14 +3033,6 @@ extension OmittedHosts: @unsafe ProtobufCBacked {
       unsafe c.pointee.hosts = Writing.all(hosts)
     }
     unsafe c.pointee.host_count = hostCount
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("reason", reason)
-    writer.field("hosts", hosts)
-    writer.field("hostCount", hostCount)
-    writer.endObject()
   }
 }
 
@@ -3177,17 +3085,6 @@ extension FailedPart: @unsafe ProtobufCBacked {
       unsafe c.pointee.error = Writing.bytes(error)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("path", path)
-    writer.field("execution", execution)
-    writer.field("job", job)
-    writer.field("state", state)
-    writer.field("endReason", endReason)
-    writer.field("error", error)
-    writer.endObject()
-  }
 }
 
 extension Waiting: @unsafe ProtobufCBacked {
@@ -3237,17 +3134,6 @@ extension Waiting: @unsafe ProtobufCBacked {
       unsafe c.pointee.until_time = Writing.instant(untilTime)
     }
     unsafe c.pointee.subject = .init(rawValue: .init(truncatingIfNeeded: subject.rawValue))
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("reason", reason)
-    writer.field("detail", detail)
-    writer.field("on", on)
-    writer.field("behind", behind)
-    writer.field("untilTime", untilTime)
-    writer.field("subject", subject)
-    writer.endObject()
   }
 }
 
@@ -3356,33 +3242,6 @@ extension Attempt: @unsafe ProtobufCBacked {
       unsafe c.pointee.host = Writing.bytes(host)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("number", number)
-    writer.field("worker", worker)
-    writer.field("session", session)
-    writer.field("token", token)
-    writer.field("startTime", startTime)
-    writer.field("endTime", endTime)
-    writer.field("duration", duration)
-    writer.field("outcome", outcome)
-    writer.field("error", error)
-    if let exitCode { writer.present("exitCode", exitCode) }
-    writer.field("signal", signal)
-    writer.field("logEnd", logEnd)
-    writer.field("retryDelay", retryDelay)
-    writer.field("handlerVersion", handlerVersion)
-    writer.field("peakMemoryBytes", peakMemoryBytes)
-    writer.field("cpuTime", cpuTime)
-    writer.field("unenforced", unenforced)
-    writer.field("reason", reason)
-    writer.field("handlerDuration", handlerDuration)
-    writer.field("logBytes", logBytes)
-    writer.field("logDroppedBytes", logDroppedBytes)
-    writer.field("host", host)
-    writer.endObject()
-  }
 }
 
 extension DueTime: @unsafe ProtobufCBacked {
@@ -3438,18 +3297,6 @@ extension DueTime: @unsafe ProtobufCBacked {
       unsafe c.pointee.backfill = Writing.bytes(backfill)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("schedule", schedule)
-    writer.field("dueTime", dueTime)
-    writer.field("jitteredTime", jitteredTime)
-    writer.field("fireTime", fireTime)
-    writer.field("grantTime", grantTime)
-    writer.field("standsFor", standsFor)
-    writer.field("backfill", backfill)
-    writer.endObject()
-  }
 }
 
 extension ExecutionProgress: @unsafe ProtobufCBacked {
@@ -3484,13 +3331,6 @@ extension ExecutionProgress: @unsafe ProtobufCBacked {
     if !message.isEmpty {
       unsafe c.pointee.message = Writing.bytes(message)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("percent", percent)
-    writer.field("message", message)
-    writer.endObject()
   }
 }
 
@@ -3567,23 +3407,6 @@ extension ApprovalState: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_editors = editors.count
       unsafe c.pointee.editors = Writing.all(editors)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("decision", decision)
-    writer.field("by", by)
-    writer.field("note", note)
-    writer.field("time", time)
-    writer.field("expireTime", expireTime)
-    writer.field("role", role)
-    writer.field("notSelf", notSelf)
-    writer.field("requesters", requesters)
-    writer.field("revision", revision)
-    writer.field("approvers", approvers)
-    writer.field("notEditor", notEditor)
-    writer.field("editors", editors)
-    writer.endObject()
   }
 }
 
@@ -3736,38 +3559,6 @@ extension EnqueueRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
     unsafe c.pointee.manual = manual ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("job", job)
-    writer.field("payload", json: payload, contentType: contentType)
-    writer.field("contentType", contentType)
-    writer.field("queue", queue)
-    writer.field("priority", priority)
-    writer.field("dedupKey", dedupKey)
-    writer.field("concurrencyKey", concurrencyKey)
-    writer.field("fairnessKey", fairnessKey)
-    writer.field("notBeforeTime", notBeforeTime)
-    writer.field("delay", delay)
-    writer.field("labels", labels: labels)
-    writer.field("startByTime", startByTime)
-    writer.field("finishByTime", finishByTime)
-    writer.field("deduplication", deduplication)
-    writer.field("retry", retry)
-    writer.field("timeouts", timeouts)
-    writer.field("placement", placement)
-    writer.field("pools", pools)
-    writer.field("parent", parent)
-    writer.field("children", children)
-    writer.field("childPolicy", childPolicy)
-    writer.field("causation", causation)
-    writer.field("correlation", correlation)
-    writer.field("target", target)
-    writer.field("fairnessWeight", fairnessWeight)
-    writer.field("validateOnly", validateOnly)
-    writer.field("manual", manual)
-    writer.endObject()
-  }
 }
 
 extension EnqueueResponse: @unsafe ProtobufCBacked {
@@ -3820,16 +3611,6 @@ extension EnqueueResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.warnings = Writing.all(warnings)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.field("disposition", disposition)
-    writer.field("state", state)
-    writer.field("children", children)
-    writer.field("warnings", warnings)
-    writer.endObject()
-  }
 }
 
 extension EnqueueBatchRequest: @unsafe ProtobufCBacked {
@@ -3866,12 +3647,6 @@ extension EnqueueBatchRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_requests = requests.count
       unsafe c.pointee.requests = Writing.messages(requests)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("requests", requests)
-    writer.endObject()
   }
 }
 
@@ -3910,12 +3685,6 @@ extension EnqueueBatchResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.responses = Writing.messages(responses)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("responses", responses)
-    writer.endObject()
-  }
 }
 
 extension GetExecutionRequest: @unsafe ProtobufCBacked {
@@ -3952,14 +3721,6 @@ extension GetExecutionRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.omit_payload = omitPayload ? 1 : 0
     unsafe c.pointee.include_logs = includeLogs ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.field("omitPayload", omitPayload)
-    writer.field("includeLogs", includeLogs)
-    writer.endObject()
   }
 }
 
@@ -4024,22 +3785,6 @@ extension ListExecutionsRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.omit_parts = omitParts ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.field("filter", filter)
-    writer.field("orderBy", orderBy)
-    writer.field("job", job)
-    writer.field("state", state)
-    writer.field("includePayloads", includePayloads)
-    writer.field("deadLettersOnly", deadLettersOnly)
-    writer.field("queue", queue)
-    writer.field("schedule", schedule)
-    writer.field("omitParts", omitParts)
-    writer.endObject()
-  }
 }
 
 extension ListExecutionsResponse: @unsafe ProtobufCBacked {
@@ -4093,15 +3838,6 @@ extension ListExecutionsResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.note = Writing.message(note)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("executions", executions)
-    writer.field("nextPageToken", nextPageToken)
-    writer.field("counts", counts)
-    writer.field("note", note)
-    writer.endObject()
-  }
 }
 
 extension AwaitExecutionRequest: @unsafe ProtobufCBacked {
@@ -4134,12 +3870,6 @@ extension AwaitExecutionRequest: @unsafe ProtobufCBacked {
     if !execution.isEmpty {
       unsafe c.pointee.execution = Writing.bytes(execution)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.endObject()
   }
 }
 
@@ -4181,14 +3911,6 @@ extension CancelExecutionRequest: @unsafe ProtobufCBacked {
     if let grace {
       unsafe c.pointee.grace = Writing.timeout(grace)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.field("reason", reason)
-    writer.field("grace", grace)
-    writer.endObject()
   }
 }
 
@@ -4233,16 +3955,6 @@ extension AbandonExecutionRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.cancel = cancel ? 1 : 0
     unsafe c.pointee.force = force ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.field("reason", reason)
-    writer.field("attempt", attempt)
-    writer.field("cancel", cancel)
-    writer.field("force", force)
-    writer.endObject()
-  }
 }
 
 extension DeleteExecutionRequest: @unsafe ProtobufCBacked {
@@ -4275,12 +3987,6 @@ extension DeleteExecutionRequest: @unsafe ProtobufCBacked {
     if !execution.isEmpty {
       unsafe c.pointee.execution = Writing.bytes(execution)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.endObject()
   }
 }
 
@@ -4353,21 +4059,6 @@ extension RequeueExecutionsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.note = Writing.bytes(note)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("selection", selection)
-    writer.field("keepDefinition", keepDefinition)
-    writer.field("failedOnly", failedOnly)
-    writer.field("payload", json: payload, contentType: contentType)
-    writer.field("contentType", contentType)
-    writer.field("validateOnly", validateOnly)
-    writer.field("fromStep", fromStep)
-    writer.field("fingerprints", fingerprints)
-    writer.field("doneSteps", doneSteps)
-    writer.field("note", note)
-    writer.endObject()
-  }
 }
 
 extension RequeuePlan: @unsafe ProtobufCBacked {
@@ -4417,15 +4108,6 @@ extension RequeuePlan: @unsafe ProtobufCBacked {
       unsafe c.pointee.approvals = Writing.all(approvals)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("parts", parts)
-    writer.field("omittedParts", omittedParts)
-    writer.field("fingerprint", fingerprint)
-    writer.field("approvals", approvals)
-    writer.endObject()
-  }
 }
 
 extension RequeuePlan.Part: @unsafe ProtobufCBacked {
@@ -4474,18 +4156,6 @@ extension RequeuePlan.Part: @unsafe ProtobufCBacked {
     if !condition.isEmpty {
       unsafe c.pointee.condition = Writing.bytes(condition)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("path", path)
-    writer.field("runs", runs)
-    writer.field("reason", reason)
-    writer.field("cause", cause)
-    writer.field("repeatsWork", repeatsWork)
-    writer.field("runsOnFailure", runsOnFailure)
-    writer.field("condition", condition)
-    writer.endObject()
   }
 }
 
@@ -4537,15 +4207,6 @@ extension RequeueExecutionsResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_warnings = warnings.count
       unsafe c.pointee.warnings = Writing.all(warnings)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("items", items)
-    writer.field("operation", operation)
-    writer.field("wouldTouch", wouldTouch)
-    writer.field("warnings", warnings)
-    writer.endObject()
   }
 }
 
@@ -4604,18 +4265,6 @@ extension RequeueExecutionsResponse.Item: @unsafe ProtobufCBacked {
       unsafe c.pointee.plan = Writing.message(plan)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.field("requeuedAs", requeuedAs)
-    writer.field("error", error)
-    writer.field("oldJobVersion", oldJobVersion)
-    writer.field("newJobVersion", newJobVersion)
-    writer.field("requeuedBefore", requeuedBefore)
-    writer.field("plan", plan)
-    writer.endObject()
-  }
 }
 
 extension DiscardExecutionsRequest: @unsafe ProtobufCBacked {
@@ -4652,13 +4301,6 @@ extension DiscardExecutionsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.selection = Writing.message(selection)
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("selection", selection)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
   }
 }
 
@@ -4704,15 +4346,6 @@ extension CancelExecutionsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.grace = Writing.timeout(grace)
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("selection", selection)
-    writer.field("reason", reason)
-    writer.field("grace", grace)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
   }
 }
 
@@ -4767,19 +4400,6 @@ extension LogLine: @unsafe ProtobufCBacked {
       unsafe c.pointee.part = Writing.bytes(part)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("offset", offset)
-    writer.field("time", time)
-    writer.field("stream", stream)
-    writer.field("text", text)
-    writer.field("attempt", attempt)
-    writer.field("droppedBytes", droppedBytes)
-    writer.field("execution", execution)
-    writer.field("part", part)
-    writer.endObject()
-  }
 }
 
 extension ListLogsRequest: @unsafe ProtobufCBacked {
@@ -4826,18 +4446,6 @@ extension ListLogsRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.tail = tail ? 1 : 0
     unsafe c.pointee.parts = parts ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.field("attempt", attempt)
-    writer.field("stream", stream)
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.field("tail", tail)
-    writer.field("parts", parts)
-    writer.endObject()
   }
 }
 
@@ -4889,17 +4497,6 @@ extension ListLogsResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.follow_position = Writing.bytes(followPosition)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("lines", lines)
-    writer.field("nextPageToken", nextPageToken)
-    writer.field("truncated", truncated)
-    writer.field("droppedBytes", droppedBytes)
-    writer.field("open", open)
-    writer.field("followPosition", followPosition)
-    writer.endObject()
-  }
 }
 
 extension SearchLogsRequest: @unsafe ProtobufCBacked {
@@ -4948,17 +4545,6 @@ extension SearchLogsRequest: @unsafe ProtobufCBacked {
     if !pageToken.isEmpty {
       unsafe c.pointee.page_token = Writing.bytes(pageToken)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("text", text)
-    writer.field("execution", execution)
-    writer.field("job", job)
-    writer.field("matchCase", matchCase)
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.endObject()
   }
 }
 
@@ -5021,19 +4607,6 @@ extension SearchLogsResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.warnings = Writing.all(warnings)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("matches", matches)
-    writer.field("nextPageToken", nextPageToken)
-    writer.field("limit", limit)
-    writer.field("lastRun", lastRun)
-    writer.field("lastRunTime", lastRunTime)
-    writer.field("searchedRuns", searchedRuns)
-    writer.field("searchedBytes", searchedBytes)
-    writer.field("warnings", warnings)
-    writer.endObject()
-  }
 }
 
 extension SearchLogsResponse.Match: @unsafe ProtobufCBacked {
@@ -5072,13 +4645,6 @@ extension SearchLogsResponse.Match: @unsafe ProtobufCBacked {
     if let line {
       unsafe c.pointee.line = Writing.message(line)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("run", run)
-    writer.field("line", line)
-    writer.endObject()
   }
 }
 
@@ -5122,16 +4688,6 @@ extension FollowExecutionRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.omit_logs = omitLogs ? 1 : 0
     unsafe c.pointee.children = children ? 1 : 0
     unsafe c.pointee.part_logs = partLogs ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.field("position", position)
-    writer.field("omitLogs", omitLogs)
-    writer.field("children", children)
-    writer.field("partLogs", partLogs)
-    writer.endObject()
   }
 }
 
@@ -5198,23 +4754,6 @@ extension FollowExecutionResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.warnings = Writing.all(warnings)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("position", position)
-    switch item {
-    case .state(let value):
-      writer.present("state", value)
-    case .progress(let value):
-      writer.present("progress", value)
-    case .line(let value):
-      writer.present("line", value)
-    case nil: break
-    }
-    writer.field("execution", execution)
-    writer.field("warnings", warnings)
-    writer.endObject()
-  }
 }
 
 extension ListOutcomesRequest: @unsafe ProtobufCBacked {
@@ -5252,13 +4791,6 @@ extension ListOutcomesRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.start_time = Writing.instant(startTime)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("job", job)
-    writer.field("startTime", startTime)
-    writer.endObject()
-  }
 }
 
 extension ListOutcomesResponse: @unsafe ProtobufCBacked {
@@ -5294,12 +4826,6 @@ extension ListOutcomesResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_minutes = minutes.count
       unsafe c.pointee.minutes = Writing.messages(minutes)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("minutes", minutes)
-    writer.endObject()
   }
 }
 
@@ -5344,17 +4870,6 @@ extension ListOutcomesResponse.Minute: @unsafe ProtobufCBacked {
     unsafe c.pointee.cancelled = cancelled
     unsafe c.pointee.expired = expired
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("startTime", startTime)
-    writer.field("completed", completed)
-    writer.field("failed", failed)
-    writer.field("timeout", timeout)
-    writer.field("cancelled", cancelled)
-    writer.field("expired", expired)
-    writer.endObject()
-  }
 }
 
 extension GetFlowRequest: @unsafe ProtobufCBacked {
@@ -5395,15 +4910,6 @@ extension GetFlowRequest: @unsafe ProtobufCBacked {
     if !pageToken.isEmpty {
       unsafe c.pointee.page_token = Writing.bytes(pageToken)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.field("depth", depth)
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.endObject()
   }
 }
 
@@ -5502,31 +5008,6 @@ extension FlowNode: @unsafe ProtobufCBacked {
       unsafe c.pointee.done_note = Writing.bytes(doneNote)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.field("parent", parent)
-    writer.field("depth", depth)
-    writer.field("moreChildren", moreChildren)
-    writer.field("step", step)
-    writer.field("needs", needs)
-    writer.field("host", host)
-    writer.field("wave", wave)
-    writer.field("away", away)
-    writer.field("kept", kept)
-    writer.field("skipped", skipped)
-    writer.field("runsOnFailure", runsOnFailure)
-    writer.field("runsAlways", runsAlways)
-    writer.field("allowFailure", allowFailure)
-    writer.field("itemNumber", itemNumber)
-    writer.field("label", label)
-    writer.field("canary", canary)
-    writer.field("outputs", labels: outputs)
-    writer.field("treatedAsDone", treatedAsDone)
-    writer.field("doneNote", doneNote)
-    writer.endObject()
-  }
 }
 
 extension GetFlowResponse: @unsafe ProtobufCBacked {
@@ -5566,13 +5047,6 @@ extension GetFlowResponse: @unsafe ProtobufCBacked {
     if !nextPageToken.isEmpty {
       unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("nodes", nodes)
-    writer.field("nextPageToken", nextPageToken)
-    writer.endObject()
   }
 }
 
@@ -5617,15 +5091,6 @@ extension ApproveExecutionRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.fingerprint = Writing.bytes(fingerprint)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.field("note", note)
-    writer.field("revision", revision)
-    writer.field("fingerprint", fingerprint)
-    writer.endObject()
-  }
 }
 
 extension RefuseExecutionRequest: @unsafe ProtobufCBacked {
@@ -5663,13 +5128,6 @@ extension RefuseExecutionRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.note = Writing.bytes(note)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.field("note", note)
-    writer.endObject()
-  }
 }
 
 extension GetRunPlanRequest: @unsafe ProtobufCBacked {
@@ -5702,12 +5160,6 @@ extension GetRunPlanRequest: @unsafe ProtobufCBacked {
     if !execution.isEmpty {
       unsafe c.pointee.execution = Writing.bytes(execution)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.endObject()
   }
 }
 
@@ -5758,15 +5210,6 @@ extension PreviewRunRequest: @unsafe ProtobufCBacked {
     if !requeue.isEmpty {
       unsafe c.pointee.requeue = Writing.bytes(requeue)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("request", request)
-    writer.field("command", command)
-    writer.field("schedule", schedule)
-    writer.field("requeue", requeue)
-    writer.endObject()
   }
 }
 
@@ -5840,19 +5283,6 @@ extension RunPlan: @unsafe ProtobufCBacked {
       unsafe c.pointee.values = Writing.messages(values)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("parts", parts)
-    writer.field("truncated", truncated)
-    writer.field("overrides", overrides)
-    writer.field("fingerprint", fingerprint)
-    writer.field("fixed", fixed)
-    writer.field("warnings", warnings)
-    writer.field("warningDetails", warningDetails)
-    writer.field("values", values)
-    writer.endObject()
-  }
 }
 
 extension RunPlan.Host: @unsafe ProtobufCBacked {
@@ -5891,15 +5321,6 @@ extension RunPlan.Host: @unsafe ProtobufCBacked {
     unsafe c.pointee.wave = wave
     unsafe c.pointee.away = away ? 1 : 0
     unsafe c.pointee.canary = canary ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("wave", wave)
-    writer.field("away", away)
-    writer.field("canary", canary)
-    writer.endObject()
   }
 }
 
@@ -6014,32 +5435,6 @@ extension RunPlan.Part: @unsafe ProtobufCBacked {
       unsafe c.pointee.omitted_hosts = Writing.messages(omittedHosts)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("path", path)
-    writer.field("job", job)
-    writer.field("jobVersion", jobVersion)
-    writer.field("command", command)
-    writer.field("handler", handler)
-    writer.field("module", module)
-    writer.field("bundle", bundle)
-    writer.field("user", user)
-    writer.field("placement", placement)
-    writer.field("target", target)
-    writer.field("hosts", hosts)
-    writer.field("hostCount", hostCount)
-    writer.field("needs", needs)
-    writer.field("runsOnFailure", runsOnFailure)
-    writer.field("runsAlways", runsAlways)
-    writer.field("allowFailure", allowFailure)
-    writer.field("forEach", forEach)
-    writer.field("needsApproval", needsApproval)
-    writer.field("jobMissing", jobMissing)
-    writer.field("condition", condition)
-    writer.field("omittedHosts", omittedHosts)
-    writer.endObject()
-  }
 }
 
 extension RunPlan.Value: @unsafe ProtobufCBacked {
@@ -6078,14 +5473,6 @@ extension RunPlan.Value: @unsafe ProtobufCBacked {
       unsafe c.pointee.value = Writing.bytes(value)
     }
     unsafe c.pointee.source = .init(rawValue: .init(truncatingIfNeeded: source.rawValue))
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("value", value)
-    writer.field("source", source)
-    writer.endObject()
   }
 }
 
@@ -6178,24 +5565,6 @@ extension RunCommandRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.edition = edition
     unsafe c.pointee.expect_reboot = expectReboot ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("command", command)
-    writer.field("placement", placement)
-    writer.field("target", target)
-    writer.field("user", user)
-    writer.field("directory", directory)
-    writer.field("environment", labels: environment)
-    writer.field("timeout", timeout)
-    writer.field("queue", queue)
-    writer.field("priority", priority)
-    writer.field("labels", labels: labels)
-    writer.field("validateOnly", validateOnly)
-    writer.field("edition", edition)
-    writer.field("expectReboot", expectReboot)
-    writer.endObject()
-  }
 }
 
 extension GetExecutionChangesRequest: @unsafe ProtobufCBacked {
@@ -6228,12 +5597,6 @@ extension GetExecutionChangesRequest: @unsafe ProtobufCBacked {
     if !execution.isEmpty {
       unsafe c.pointee.execution = Writing.bytes(execution)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.endObject()
   }
 }
 
@@ -6284,16 +5647,6 @@ extension ExecutionChanges: @unsafe ProtobufCBacked {
       unsafe c.pointee.changes = Writing.messages(changes)
     }
     unsafe c.pointee.incomplete = incomplete ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("lastSuccess", lastSuccess)
-    writer.field("lastSuccessTime", lastSuccessTime)
-    writer.field("lastSuccessHost", lastSuccessHost)
-    writer.field("changes", changes)
-    writer.field("incomplete", incomplete)
-    writer.endObject()
   }
 }
 
@@ -6349,17 +5702,5 @@ extension ExecutionChanges.Change: @unsafe ProtobufCBacked {
     if let time {
       unsafe c.pointee.time = Writing.instant(time)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("kind", kind)
-    writer.field("job", job)
-    writer.field("subject", subject)
-    writer.field("before", before)
-    writer.field("after", after)
-    writer.field("author", author)
-    writer.field("time", time)
-    writer.endObject()
   }
 }

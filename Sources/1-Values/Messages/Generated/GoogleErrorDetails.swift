@@ -1,6 +1,6 @@
 // Made by tools/generate from proto/google/rpc/error_details.proto; do not edit.
 // swift-format-ignore-file
-internal import CMessages
+internal import CWireMessages
 internal import CProtobufC
 public import Units
 
@@ -182,14 +182,6 @@ extension Google.ErrorInfo: @unsafe ProtobufCBacked {
       }
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("reason", reason)
-    writer.field("domain", domain)
-    writer.field("metadata", labels: metadata)
-    writer.endObject()
-  }
 }
 
 extension Google.RetryInfo: @unsafe ProtobufCBacked {
@@ -221,12 +213,6 @@ extension Google.RetryInfo: @unsafe ProtobufCBacked {
     if let retryDelay {
       unsafe c.pointee.retry_delay = Writing.timeout(retryDelay)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("retryDelay", retryDelay)
-    writer.endObject()
   }
 }
 
@@ -262,12 +248,6 @@ extension Google.QuotaFailure: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_violations = violations.count
       unsafe c.pointee.violations = Writing.messages(violations)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("violations", violations)
-    writer.endObject()
   }
 }
 
@@ -305,13 +285,6 @@ extension Google.QuotaFailure.Violation: @unsafe ProtobufCBacked {
       unsafe c.pointee.description = Writing.bytes(description)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("subject", subject)
-    writer.field("description", description)
-    writer.endObject()
-  }
 }
 
 extension Google.PreconditionFailure: @unsafe ProtobufCBacked {
@@ -346,12 +319,6 @@ extension Google.PreconditionFailure: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_violations = violations.count
       unsafe c.pointee.violations = Writing.messages(violations)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("violations", violations)
-    writer.endObject()
   }
 }
 
@@ -393,14 +360,6 @@ extension Google.PreconditionFailure.Violation: @unsafe ProtobufCBacked {
       unsafe c.pointee.description = Writing.bytes(description)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("type", type)
-    writer.field("subject", subject)
-    writer.field("description", description)
-    writer.endObject()
-  }
 }
 
 extension Google.BadRequest: @unsafe ProtobufCBacked {
@@ -435,12 +394,6 @@ extension Google.BadRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_field_violations = fieldViolations.count
       unsafe c.pointee.field_violations = Writing.messages(fieldViolations)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("fieldViolations", fieldViolations)
-    writer.endObject()
   }
 }
 
@@ -477,13 +430,6 @@ extension Google.BadRequest.FieldViolation: @unsafe ProtobufCBacked {
     if !description.isEmpty {
       unsafe c.pointee.description = Writing.bytes(description)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("field", field)
-    writer.field("description", description)
-    writer.endObject()
   }
 }
 
@@ -529,15 +475,6 @@ extension Google.ResourceInfo: @unsafe ProtobufCBacked {
       unsafe c.pointee.description = Writing.bytes(description)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("resourceType", resourceType)
-    writer.field("resourceName", resourceName)
-    writer.field("owner", owner)
-    writer.field("description", description)
-    writer.endObject()
-  }
 }
 
 extension Google.Help: @unsafe ProtobufCBacked {
@@ -572,12 +509,6 @@ extension Google.Help: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_links = links.count
       unsafe c.pointee.links = Writing.messages(links)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("links", links)
-    writer.endObject()
   }
 }
 
@@ -614,12 +545,5 @@ extension Google.Help.Link: @unsafe ProtobufCBacked {
     if !url.isEmpty {
       unsafe c.pointee.url = Writing.bytes(url)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("description", description)
-    writer.field("url", url)
-    writer.endObject()
   }
 }

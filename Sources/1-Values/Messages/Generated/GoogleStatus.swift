@@ -1,6 +1,6 @@
 // Made by tools/generate from proto/google/rpc/status.proto; do not edit.
 // swift-format-ignore-file
-internal import CMessages
+internal import CWireMessages
 internal import CProtobufC
 public import Units
 
@@ -59,13 +59,5 @@ extension Google.Status: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_details = details.count
       unsafe c.pointee.details = Writing.messages(details)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("code", code)
-    writer.field("message", message)
-    writer.field("details", details)
-    writer.endObject()
   }
 }

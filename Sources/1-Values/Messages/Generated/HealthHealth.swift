@@ -1,6 +1,6 @@
 // Made by tools/generate from proto/grpc/health/v1/health.proto; do not edit.
 // swift-format-ignore-file
-internal import CMessages
+internal import CWireMessages
 internal import CProtobufC
 public import Units
 
@@ -100,12 +100,6 @@ extension Health.HealthCheckRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.service = Writing.bytes(service)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("service", service)
-    writer.endObject()
-  }
 }
 
 extension Health.HealthCheckResponse: @unsafe ProtobufCBacked {
@@ -135,11 +129,5 @@ extension Health.HealthCheckResponse: @unsafe ProtobufCBacked {
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe grpc__health__v1__health_check_response__init(c)
     unsafe c.pointee.status = .init(rawValue: .init(truncatingIfNeeded: status.rawValue))
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("status", status)
-    writer.endObject()
   }
 }

@@ -1,6 +1,6 @@
 // Made by tools/generate from proto/carillon/v1/hosts.proto; do not edit.
 // swift-format-ignore-file
-internal import CMessages
+internal import CWireMessages
 internal import CProtobufC
 public import Units
 
@@ -627,32 +627,6 @@ extension Host: @unsafe ProtobufCBacked {
       unsafe c.pointee.owners = Writing.message(owners)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("state", state)
-    writer.field("awayTime", awayTime)
-    writer.field("awayReason", awayReason)
-    writer.field("workers", workers)
-    writer.field("capacity", capacity)
-    writer.field("running", running)
-    writer.field("softwareVersion", softwareVersion)
-    writer.field("bootTime", bootTime)
-    writer.field("expireTime", expireTime)
-    writer.field("jobs", jobs)
-    writer.field("maintenance", maintenance)
-    writer.field("drained", drained)
-    writer.field("work", work)
-    writer.field("createTime", createTime)
-    writer.field("labels", labels: labels)
-    writer.field("connection", connection)
-    writer.field("connectionTest", connectionTest)
-    writer.field("definition", definition)
-    writer.field("aliases", aliases)
-    writer.field("owners", owners)
-    writer.endObject()
-  }
 }
 
 extension Host.Work: @unsafe ProtobufCBacked {
@@ -702,16 +676,6 @@ extension Host.Work: @unsafe ProtobufCBacked {
       unsafe c.pointee.obstacle = Writing.bytes(obstacle)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.field("job", job)
-    writer.field("startTime", startTime)
-    writer.field("usualEndTime", usualEndTime)
-    writer.field("obstacle", obstacle)
-    writer.endObject()
-  }
 }
 
 extension HostOwners: @unsafe ProtobufCBacked {
@@ -749,13 +713,6 @@ extension HostOwners: @unsafe ProtobufCBacked {
       unsafe c.pointee.teams = Writing.all(teams)
     }
     unsafe c.pointee.shared = shared ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("teams", teams)
-    writer.field("shared", shared)
-    writer.endObject()
   }
 }
 
@@ -798,14 +755,6 @@ extension AssignHostRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("host", host)
-    writer.field("owners", owners)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension AssignHostResponse: @unsafe ProtobufCBacked {
@@ -841,12 +790,6 @@ extension AssignHostResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_warnings = warnings.count
       unsafe c.pointee.warnings = Writing.all(warnings)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("warnings", warnings)
-    writer.endObject()
   }
 }
 
@@ -907,16 +850,6 @@ extension HostConnection: @unsafe ProtobufCBacked {
       unsafe c.pointee.users = Writing.all(users)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("launcher", launcher)
-    writer.field("options", labels: options)
-    writer.field("secret", secret)
-    writer.field("workerSelector", workerSelector)
-    writer.field("users", users)
-    writer.endObject()
-  }
 }
 
 extension ConnectionTest: @unsafe ProtobufCBacked {
@@ -961,15 +894,6 @@ extension ConnectionTest: @unsafe ProtobufCBacked {
     if !hostKey.isEmpty {
       unsafe c.pointee.host_key = Writing.bytes(hostKey)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.field("endTime", endTime)
-    writer.field("error", error)
-    writer.field("hostKey", hostKey)
-    writer.endObject()
   }
 }
 
@@ -1031,17 +955,6 @@ extension AddHostRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.owners = Writing.message(owners)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("host", host)
-    writer.field("labels", labels: labels)
-    writer.field("connection", connection)
-    writer.field("replace", replace)
-    writer.field("validateOnly", validateOnly)
-    writer.field("owners", owners)
-    writer.endObject()
-  }
 }
 
 extension AddHostResponse: @unsafe ProtobufCBacked {
@@ -1082,13 +995,6 @@ extension AddHostResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.warnings = Writing.all(warnings)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("testExecution", testExecution)
-    writer.field("warnings", warnings)
-    writer.endObject()
-  }
 }
 
 extension ListHostsRequest: @unsafe ProtobufCBacked {
@@ -1127,14 +1033,6 @@ extension ListHostsRequest: @unsafe ProtobufCBacked {
     if !filter.isEmpty {
       unsafe c.pointee.filter = Writing.bytes(filter)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.field("filter", filter)
-    writer.endObject()
   }
 }
 
@@ -1189,15 +1087,6 @@ extension ListHostsResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.note = Writing.message(note)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("hosts", hosts)
-    writer.field("nextPageToken", nextPageToken)
-    writer.field("counts", counts)
-    writer.field("note", note)
-    writer.endObject()
-  }
 }
 
 extension GetHostRequest: @unsafe ProtobufCBacked {
@@ -1230,12 +1119,6 @@ extension GetHostRequest: @unsafe ProtobufCBacked {
     if !host.isEmpty {
       unsafe c.pointee.host = Writing.bytes(host)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("host", host)
-    writer.endObject()
   }
 }
 
@@ -1282,16 +1165,6 @@ extension DrainHostRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.permanent = permanent ? 1 : 0
     unsafe c.pointee.hold_steps = holdSteps ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("host", host)
-    writer.field("note", note)
-    writer.field("untilTime", untilTime)
-    writer.field("permanent", permanent)
-    writer.field("holdSteps", holdSteps)
-    writer.endObject()
-  }
 }
 
 extension ResumeHostRequest: @unsafe ProtobufCBacked {
@@ -1324,12 +1197,6 @@ extension ResumeHostRequest: @unsafe ProtobufCBacked {
     if !host.isEmpty {
       unsafe c.pointee.host = Writing.bytes(host)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("host", host)
-    writer.endObject()
   }
 }
 
@@ -1367,13 +1234,6 @@ extension PreviewDrainRequest: @unsafe ProtobufCBacked {
     if let duration {
       unsafe c.pointee.duration = Writing.timeout(duration)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("host", host)
-    writer.field("duration", duration)
-    writer.endObject()
   }
 }
 
@@ -1427,16 +1287,6 @@ extension PreviewDrainResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.search_end_time = Writing.instant(searchEndTime)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("host", host)
-    writer.field("runs", runs)
-    writer.field("runCount", runCount)
-    writer.field("quietTime", quietTime)
-    writer.field("searchEndTime", searchEndTime)
-    writer.endObject()
-  }
 }
 
 extension ForgetHostRequest: @unsafe ProtobufCBacked {
@@ -1469,12 +1319,6 @@ extension ForgetHostRequest: @unsafe ProtobufCBacked {
     if !host.isEmpty {
       unsafe c.pointee.host = Writing.bytes(host)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("host", host)
-    writer.endObject()
   }
 }
 
@@ -1511,11 +1355,5 @@ extension ForgetHostResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_warnings = warnings.count
       unsafe c.pointee.warnings = Writing.all(warnings)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("warnings", warnings)
-    writer.endObject()
   }
 }

@@ -1,6 +1,6 @@
 // Made by tools/generate from proto/carillon/internal/v1/peer.proto; do not edit.
 // swift-format-ignore-file
-internal import CMessages
+internal import CWireMessages
 internal import CProtobufC
 public import Units
 
@@ -320,8 +320,10 @@ extension Internal {
     /// The sender's system clock, including a jump that `clock_microseconds` still ignores. Earlier releases
     /// send 0.
     public var systemClockMicroseconds: Int64 = 0
+    /// The first entry that the sender cannot apply, if it waits for a converted state.
+    public var stalledBefore: UInt64 = 0
 
-    public init(round: UInt64 = 0, sentAt: UInt64 = 0, persisted: UInt64 = 0, matched: UInt64 = 0, clockMicroseconds: Int64 = 0, epoch: UInt32 = 0, damagedFrom: UInt64 = 0, disk: UInt32 = 0, impairment: UInt32 = 0, fitness: UInt32 = 0, syncMilliseconds: UInt32 = 0, systemClockMicroseconds: Int64 = 0) {
+    public init(round: UInt64 = 0, sentAt: UInt64 = 0, persisted: UInt64 = 0, matched: UInt64 = 0, clockMicroseconds: Int64 = 0, epoch: UInt32 = 0, damagedFrom: UInt64 = 0, disk: UInt32 = 0, impairment: UInt32 = 0, fitness: UInt32 = 0, syncMilliseconds: UInt32 = 0, systemClockMicroseconds: Int64 = 0, stalledBefore: UInt64 = 0) {
       self.round = round
       self.sentAt = sentAt
       self.persisted = persisted
@@ -334,6 +336,7 @@ extension Internal {
       self.fitness = fitness
       self.syncMilliseconds = syncMilliseconds
       self.systemClockMicroseconds = systemClockMicroseconds
+      self.stalledBefore = stalledBefore
     }
 
     public init() {}
@@ -753,14 +756,6 @@ extension Internal.PulseMessage: @unsafe ProtobufCBacked {
     unsafe c.pointee.is_leader = isLeader ? 1 : 0
     unsafe c.pointee.busy_milliseconds = busyMilliseconds
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("term", term)
-    writer.field("isLeader", isLeader)
-    writer.field("busyMilliseconds", busyMilliseconds)
-    writer.endObject()
-  }
 }
 
 extension Internal.ProposeRequest: @unsafe ProtobufCBacked {
@@ -801,14 +796,6 @@ extension Internal.ProposeRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.admin_token_hash = Writing.bytes(adminTokenHash)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("node", node)
-    writer.field("audit", audit)
-    writer.field("adminTokenHash", adminTokenHash)
-    writer.endObject()
-  }
 }
 
 extension Internal.ProposeResponse: @unsafe ProtobufCBacked {
@@ -836,11 +823,6 @@ extension Internal.ProposeResponse: @unsafe ProtobufCBacked {
   @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__propose_response__init(c)
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.endObject()
   }
 }
 
@@ -873,13 +855,6 @@ extension Internal.LogPosition: @unsafe ProtobufCBacked {
     unsafe carillon__internal__v1__log_position__init(c)
     unsafe c.pointee.term = term
     unsafe c.pointee.index = index
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("term", term)
-    writer.field("index", index)
-    writer.endObject()
   }
 }
 
@@ -1007,52 +982,6 @@ extension Internal.PeerMessage: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.crc32c = crc32c
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("group", group)
-    writer.field("from", from)
-    writer.field("incarnation", incarnation)
-    writer.field("to", to)
-    writer.field("term", term)
-    switch body {
-    case .appendRequest(let value):
-      writer.present("appendRequest", value)
-    case .appendResponse(let value):
-      writer.present("appendResponse", value)
-    case .heartbeat(let value):
-      writer.present("heartbeat", value)
-    case .heartbeatResponse(let value):
-      writer.present("heartbeatResponse", value)
-    case .readIndexRequest(let value):
-      writer.present("readIndexRequest", value)
-    case .readIndexResponse(let value):
-      writer.present("readIndexResponse", value)
-    case .preVoteRequest(let value):
-      writer.present("preVoteRequest", value)
-    case .preVoteResponse(let value):
-      writer.present("preVoteResponse", value)
-    case .voteRequest(let value):
-      writer.present("voteRequest", value)
-    case .voteResponse(let value):
-      writer.present("voteResponse", value)
-    case .timeoutNow(let value):
-      writer.present("timeoutNow", value)
-    case .installSnapshotResponse(let value):
-      writer.present("installSnapshotResponse", value)
-    case .digestReport(let value):
-      writer.present("digestReport", value)
-    case .hello(let value):
-      writer.present("hello", value)
-    case .entriesWanted(let value):
-      writer.present("entriesWanted", value)
-    case .entriesFound(let value):
-      writer.present("entriesFound", value)
-    case nil: break
-    }
-    writer.field("crc32c", crc32c)
-    writer.endObject()
-  }
 }
 
 extension Internal.PeerAcknowledgement: @unsafe ProtobufCBacked {
@@ -1094,17 +1023,6 @@ extension Internal.PeerAcknowledgement: @unsafe ProtobufCBacked {
       unsafe c.pointee.version = Writing.bytes(version)
     }
     unsafe c.pointee.machine_version = machineVersion
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("clusterHigh", clusterHigh)
-    writer.field("clusterLow", clusterLow)
-    writer.field("node", node)
-    writer.field("incarnation", incarnation)
-    writer.field("version", version)
-    writer.field("machineVersion", machineVersion)
-    writer.endObject()
   }
 }
 
@@ -1156,19 +1074,6 @@ extension Internal.PeerHello: @unsafe ProtobufCBacked {
       unsafe c.pointee.client_address = Writing.bytes(clientAddress)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("clusterHigh", clusterHigh)
-    writer.field("clusterLow", clusterLow)
-    writer.field("node", node)
-    writer.field("incarnation", incarnation)
-    writer.field("address", address)
-    writer.field("version", version)
-    writer.field("machineVersion", machineVersion)
-    writer.field("clientAddress", clientAddress)
-    writer.endObject()
-  }
 }
 
 extension Internal.Entry: @unsafe ProtobufCBacked {
@@ -1206,15 +1111,6 @@ extension Internal.Entry: @unsafe ProtobufCBacked {
     if !payload.isEmpty {
       unsafe c.pointee.payload = Writing.bytes(payload)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("term", term)
-    writer.field("index", index)
-    writer.field("kind", kind)
-    writer.field("payload", payload)
-    writer.endObject()
   }
 }
 
@@ -1261,15 +1157,6 @@ extension Internal.AppendRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.epoch = epoch
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("previous", previous)
-    writer.field("commit", commit)
-    writer.field("entries", entries)
-    writer.field("epoch", epoch)
-    writer.endObject()
-  }
 }
 
 extension Internal.EntriesWanted: @unsafe ProtobufCBacked {
@@ -1305,12 +1192,6 @@ extension Internal.EntriesWanted: @unsafe ProtobufCBacked {
       unsafe c.pointee.positions = Writing.messages(positions)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("positions", positions)
-    writer.endObject()
-  }
 }
 
 extension Internal.EntriesFound: @unsafe ProtobufCBacked {
@@ -1345,12 +1226,6 @@ extension Internal.EntriesFound: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_entries = entries.count
       unsafe c.pointee.entries = Writing.messages(entries)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("entries", entries)
-    writer.endObject()
   }
 }
 
@@ -1400,20 +1275,6 @@ extension Internal.AppendResponse: @unsafe ProtobufCBacked {
     unsafe c.pointee.epoch = epoch
     unsafe c.pointee.damaged_from = damagedFrom
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    switch outcome {
-    case .accepted(let value):
-      writer.present("accepted", value)
-    case .rejected(let value):
-      writer.present("rejected", value)
-    case nil: break
-    }
-    writer.field("epoch", epoch)
-    writer.field("damagedFrom", damagedFrom)
-    writer.endObject()
-  }
 }
 
 extension Internal.AppendResponse.Accepted: @unsafe ProtobufCBacked {
@@ -1445,13 +1306,6 @@ extension Internal.AppendResponse.Accepted: @unsafe ProtobufCBacked {
     unsafe carillon__internal__v1__append_response__accepted__init(c)
     unsafe c.pointee.persisted = persisted
     unsafe c.pointee.matched = matched
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("persisted", persisted)
-    writer.field("matched", matched)
-    writer.endObject()
   }
 }
 
@@ -1488,13 +1342,6 @@ extension Internal.AppendResponse.Rejected: @unsafe ProtobufCBacked {
     if let hint {
       unsafe c.pointee.hint = Writing.message(hint)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("previous", previous)
-    writer.field("hint", hint)
-    writer.endObject()
   }
 }
 
@@ -1538,18 +1385,6 @@ extension Internal.Heartbeat: @unsafe ProtobufCBacked {
     unsafe c.pointee.epoch = epoch
     unsafe c.pointee.is_cut_off = isCutOff ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("commit", commit)
-    writer.field("round", round)
-    writer.field("sentAt", sentAt)
-    writer.field("rank", rank)
-    writer.field("roundTripMicroseconds", roundTripMicroseconds)
-    writer.field("epoch", epoch)
-    writer.field("isCutOff", isCutOff)
-    writer.endObject()
-  }
 }
 
 extension Internal.HeartbeatResponse: @unsafe ProtobufCBacked {
@@ -1584,6 +1419,7 @@ extension Internal.HeartbeatResponse: @unsafe ProtobufCBacked {
     self.fitness = unsafe c.pointee.fitness
     self.syncMilliseconds = unsafe c.pointee.sync_milliseconds
     self.systemClockMicroseconds = unsafe c.pointee.system_clock_microseconds
+    self.stalledBefore = unsafe c.pointee.stalled_before
   }
 
   @inline(never)
@@ -1601,23 +1437,7 @@ extension Internal.HeartbeatResponse: @unsafe ProtobufCBacked {
     unsafe c.pointee.fitness = fitness
     unsafe c.pointee.sync_milliseconds = syncMilliseconds
     unsafe c.pointee.system_clock_microseconds = systemClockMicroseconds
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("round", round)
-    writer.field("sentAt", sentAt)
-    writer.field("persisted", persisted)
-    writer.field("matched", matched)
-    writer.field("clockMicroseconds", clockMicroseconds)
-    writer.field("epoch", epoch)
-    writer.field("damagedFrom", damagedFrom)
-    writer.field("disk", disk)
-    writer.field("impairment", impairment)
-    writer.field("fitness", fitness)
-    writer.field("syncMilliseconds", syncMilliseconds)
-    writer.field("systemClockMicroseconds", systemClockMicroseconds)
-    writer.endObject()
+    unsafe c.pointee.stalled_before = stalledBefore
   }
 }
 
@@ -1648,12 +1468,6 @@ extension Internal.ReadIndexRequest: @unsafe ProtobufCBacked {
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__read_index_request__init(c)
     unsafe c.pointee.number = number
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("number", number)
-    writer.endObject()
   }
 }
 
@@ -1692,13 +1506,6 @@ extension Internal.ReadIndexResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.index = index
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("number", number)
-    if let index { writer.present("index", index) }
-    writer.endObject()
-  }
 }
 
 extension Internal.PreVoteRequest: @unsafe ProtobufCBacked {
@@ -1735,13 +1542,6 @@ extension Internal.PreVoteRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.last = Writing.message(last)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("candidateTerm", candidateTerm)
-    writer.field("last", last)
-    writer.endObject()
-  }
 }
 
 extension Internal.PreVoteResponse: @unsafe ProtobufCBacked {
@@ -1773,13 +1573,6 @@ extension Internal.PreVoteResponse: @unsafe ProtobufCBacked {
     unsafe carillon__internal__v1__pre_vote_response__init(c)
     unsafe c.pointee.candidate_term = candidateTerm
     unsafe c.pointee.granted = granted ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("candidateTerm", candidateTerm)
-    writer.field("granted", granted)
-    writer.endObject()
   }
 }
 
@@ -1817,13 +1610,6 @@ extension Internal.VoteRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.is_transfer = isTransfer ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("last", last)
-    writer.field("isTransfer", isTransfer)
-    writer.endObject()
-  }
 }
 
 extension Internal.VoteResponse: @unsafe ProtobufCBacked {
@@ -1854,12 +1640,6 @@ extension Internal.VoteResponse: @unsafe ProtobufCBacked {
     unsafe carillon__internal__v1__vote_response__init(c)
     unsafe c.pointee.granted = granted ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("granted", granted)
-    writer.endObject()
-  }
 }
 
 extension Internal.TimeoutNow: @unsafe ProtobufCBacked {
@@ -1887,11 +1667,6 @@ extension Internal.TimeoutNow: @unsafe ProtobufCBacked {
   @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__timeout_now__init(c)
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.endObject()
   }
 }
 
@@ -1927,12 +1702,6 @@ extension Internal.InstallSnapshotResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.persisted_presence_case = .init(rawValue: 1)
       unsafe c.pointee.persisted = persisted
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    if let persisted { writer.present("persisted", persisted) }
-    writer.endObject()
   }
 }
 
@@ -1972,16 +1741,6 @@ extension Internal.DigestReport: @unsafe ProtobufCBacked {
     unsafe c.pointee.machine_version = machineVersion
     unsafe c.pointee.contents = contents ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("index", index)
-    writer.field("digestHigh", digestHigh)
-    writer.field("digestLow", digestLow)
-    writer.field("machineVersion", machineVersion)
-    writer.field("contents", contents)
-    writer.endObject()
-  }
 }
 
 extension Internal.SnapshotFile: @unsafe ProtobufCBacked {
@@ -2017,14 +1776,6 @@ extension Internal.SnapshotFile: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.size = size
     unsafe c.pointee.crc32c = crc32c
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("size", size)
-    writer.field("crc32c", crc32c)
-    writer.endObject()
   }
 }
 
@@ -2093,25 +1844,6 @@ extension Internal.SnapshotHeader: @unsafe ProtobufCBacked {
     unsafe c.pointee.incarnation = incarnation
     unsafe c.pointee.stamped_microseconds = stampedMicroseconds
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("clusterHigh", clusterHigh)
-    writer.field("clusterLow", clusterLow)
-    writer.field("from", from)
-    writer.field("to", to)
-    writer.field("term", term)
-    writer.field("position", position)
-    writer.field("configurationIndex", configurationIndex)
-    writer.field("configuration", configuration)
-    writer.field("digestHigh", digestHigh)
-    writer.field("digestLow", digestLow)
-    writer.field("files", files)
-    writer.field("machineVersion", machineVersion)
-    writer.field("incarnation", incarnation)
-    writer.field("stampedMicroseconds", stampedMicroseconds)
-    writer.endObject()
-  }
 }
 
 extension Internal.SnapshotData: @unsafe ProtobufCBacked {
@@ -2149,15 +1881,6 @@ extension Internal.SnapshotData: @unsafe ProtobufCBacked {
       unsafe c.pointee.data = Writing.bytes(data)
     }
     unsafe c.pointee.crc32c = crc32c
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("file", file)
-    writer.field("offset", offset)
-    writer.field("data", data)
-    writer.field("crc32c", crc32c)
-    writer.endObject()
   }
 }
 
@@ -2208,20 +1931,6 @@ extension Internal.SnapshotChunk: @unsafe ProtobufCBacked {
     case nil: break
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    switch item {
-    case .header(let value):
-      writer.present("header", value)
-    case .data(let value):
-      writer.present("data", value)
-    case .end(let value):
-      writer.present("end", value)
-    case nil: break
-    }
-    writer.endObject()
-  }
 }
 
 extension Internal.SnapshotEnd: @unsafe ProtobufCBacked {
@@ -2251,12 +1960,6 @@ extension Internal.SnapshotEnd: @unsafe ProtobufCBacked {
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__snapshot_end__init(c)
     unsafe c.pointee.bytes = bytes
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("bytes", bytes)
-    writer.endObject()
   }
 }
 
@@ -2297,16 +2000,6 @@ extension Internal.SnapshotProgress: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.resume_file = resumeFile
     unsafe c.pointee.resume_offset = resumeOffset
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("bytes", bytes)
-    writer.field("complete", complete)
-    writer.field("error", error)
-    writer.field("resumeFile", resumeFile)
-    writer.field("resumeOffset", resumeOffset)
-    writer.endObject()
   }
 }
 
@@ -2349,16 +2042,6 @@ extension Internal.PeerAddress: @unsafe ProtobufCBacked {
       unsafe c.pointee.client_address = Writing.bytes(clientAddress)
     }
     unsafe c.pointee.voter = voter ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("node", node)
-    writer.field("incarnation", incarnation)
-    writer.field("address", address)
-    writer.field("clientAddress", clientAddress)
-    writer.field("voter", voter)
-    writer.endObject()
   }
 }
 
@@ -2421,24 +2104,6 @@ extension Internal.JoinRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.protocol = `protocol`
     unsafe c.pointee.only_asks = onlyAsks ? 1 : 0
     unsafe c.pointee.clock = clock
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("address", address)
-    writer.field("incarnation", incarnation)
-    writer.field("clusterHigh", clusterHigh)
-    writer.field("clusterLow", clusterLow)
-    writer.field("clientAddress", clientAddress)
-    writer.field("version", version)
-    writer.field("node", node)
-    writer.field("promote", promote)
-    writer.field("machineVersion", machineVersion)
-    writer.field("protocol", `protocol`)
-    writer.field("onlyAsks", onlyAsks)
-    writer.field("clock", clock)
-    writer.endObject()
   }
 }
 
@@ -2514,23 +2179,6 @@ extension Internal.JoinResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.keys = Writing.message(keys)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("clusterHigh", clusterHigh)
-    writer.field("clusterLow", clusterLow)
-    writer.field("node", node)
-    writer.field("peers", peers)
-    writer.field("leader", leader)
-    writer.field("term", term)
-    writer.field("clusterName", clusterName)
-    writer.field("address", address)
-    writer.field("addressIndex", addressIndex)
-    writer.field("nodeKeys", labels: nodeKeys)
-    writer.field("accessRevision", accessRevision)
-    writer.field("keys", keys)
-    writer.endObject()
-  }
 }
 
 extension Internal.PrivateKeys: @unsafe ProtobufCBacked {
@@ -2567,13 +2215,6 @@ extension Internal.PrivateKeys: @unsafe ProtobufCBacked {
       unsafe c.pointee.authority = Writing.bytes(authority)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("secrets", secrets)
-    writer.field("authority", authority)
-    writer.endObject()
-  }
 }
 
 extension Internal.ShareKeysRequest: @unsafe ProtobufCBacked {
@@ -2605,12 +2246,6 @@ extension Internal.ShareKeysRequest: @unsafe ProtobufCBacked {
     if !digest.isEmpty {
       unsafe c.pointee.digest = Writing.bytes(digest)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("digest", digest)
-    writer.endObject()
   }
 }
 
@@ -2653,13 +2288,5 @@ extension Internal.ShareKeysResponse: @unsafe ProtobufCBacked {
     if !authority.isEmpty {
       unsafe c.pointee.authority = Writing.bytes(authority)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("keys", keys)
-    writer.field("ownKey", ownKey)
-    writer.field("authority", authority)
-    writer.endObject()
   }
 }

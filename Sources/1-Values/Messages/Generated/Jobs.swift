@@ -1,6 +1,6 @@
 // Made by tools/generate from proto/carillon/v1/jobs.proto; do not edit.
 // swift-format-ignore-file
-internal import CMessages
+internal import CWireMessages
 internal import CProtobufC
 public import Units
 
@@ -1921,102 +1921,6 @@ extension Job: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.defaults_version = defaultsVersion
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("id", id)
-    writer.field("version", version)
-    writer.field("module", module)
-    writer.field("handler", handler)
-    if let enabled { writer.present("enabled", enabled) }
-    writer.field("description", description)
-    writer.field("queue", queue)
-    writer.field("priority", priority)
-    writer.field("config", json: config, contentType: "")
-    writer.field("retry", retry)
-    writer.field("timeouts", timeouts)
-    writer.field("concurrency", concurrency)
-    writer.field("schedule", schedule)
-    writer.field("zone", zone)
-    writer.field("createTime", createTime)
-    writer.field("updateTime", updateTime)
-    writer.field("labels", labels: labels)
-    writer.field("creator", creator)
-    writer.field("rate", rate)
-    writer.field("deduplication", deduplication)
-    writer.field("placement", placement)
-    writer.field("target", target)
-    writer.field("resources", resources)
-    writer.field("payloadSchema", json: payloadSchema, contentType: "")
-    writer.field("approval", approval)
-    writer.field("retention", retention)
-    writer.field("secrets", secrets)
-    writer.field("pools", pools)
-    writer.field("fairnessPointer", fairnessPointer)
-    writer.field("fairnessWeight", fairnessWeight)
-    writer.field("logs", logs)
-    writer.field("childPolicy", childPolicy)
-    writer.field("indexedLabels", indexedLabels)
-    writer.field("command", command)
-    writer.field("shell", shell)
-    writer.field("input", input)
-    writer.field("environment", labels: environment)
-    writer.field("directory", directory)
-    writer.field("user", user)
-    writer.field("waitForBackground", waitForBackground)
-    writer.field("atBoot", atBoot)
-    writer.field("orderGroup", orderGroup)
-    writer.field("isolation", isolation)
-    writer.field("writablePaths", writablePaths)
-    writer.field("masking", masking)
-    writer.field("notify", notify)
-    writer.field("steps", steps)
-    writer.field("keepBackground", keepBackground)
-    writer.field("successExitCodes", successExitCodes)
-    writer.field("importRecord", importRecord)
-    writer.field("launcher", launcher)
-    writer.field("launcherOptions", labels: launcherOptions)
-    writer.field("reuse", reuse)
-    writer.field("workspace", workspace)
-    if let edition { writer.present("edition", edition) }
-    if let stopOnError { writer.present("stopOnError", stopOnError) }
-    if let mayMove { writer.present("mayMove", mayMove) }
-    if let inheritValues { writer.present("inheritValues", inheritValues) }
-    if let strictOutputs { writer.present("strictOutputs", strictOutputs) }
-    if let repeatOnChange { writer.present("repeatOnChange", repeatOnChange) }
-    writer.field("cleanupScope", cleanupScope)
-    if let sshHosts { writer.present("sshHosts", sshHosts) }
-    writer.field("expectReboot", expectReboot)
-    if let interruptionUsesRetry { writer.present("interruptionUsesRetry", interruptionUsesRetry) }
-    if let exactIntegers { writer.present("exactIntegers", exactIntegers) }
-    if let awaitWork { writer.present("awaitWork", awaitWork) }
-    writer.field("event", event)
-    writer.field("filter", filter)
-    writer.field("coalesce", coalesce)
-    writer.field("reenter", reenter)
-    if let includeParts { writer.present("includeParts", includeParts) }
-    writer.field("watched", watched)
-    writer.field("nextRunTime", nextRunTime)
-    writer.field("lastRunTime", lastRunTime)
-    writer.field("lastState", lastState)
-    writer.field("lastExecution", lastExecution)
-    writer.field("bundle", bundle)
-    writer.field("counts", counts)
-    writer.field("usualDuration", usualDuration)
-    writer.field("warnings", warnings)
-    writer.field("disabled", disabled)
-    writer.field("lastSuccess", lastSuccess)
-    writer.field("lastFailure", lastFailure)
-    writer.field("runtime", runtime)
-    writer.field("nextRunSkipped", nextRunSkipped)
-    writer.field("owner", owner)
-    writer.field("health", health)
-    writer.field("warningDetails", warningDetails)
-    writer.field("usedBy", usedBy)
-    writer.field("defaultsVersion", defaultsVersion)
-    writer.endObject()
-  }
 }
 
 extension FlowStep: @unsafe ProtobufCBacked {
@@ -2197,42 +2101,6 @@ extension FlowStep: @unsafe ProtobufCBacked {
       unsafe c.pointee.stop_on_error = stopOnError ? 1 : 0
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("job", job)
-    writer.field("needs", needs)
-    writer.field("payload", json: payload, contentType: "")
-    writer.field("command", command)
-    writer.field("when", when)
-    writer.field("allowFailure", allowFailure)
-    writer.field("forEach", forEach)
-    writer.field("on", on)
-    writer.field("timeout", timeout)
-    if let retries { writer.present("retries", retries) }
-    writer.field("parallel", parallel)
-    writer.field("undoes", undoes)
-    writer.field("undoesNothing", undoesNothing)
-    writer.field("condition", condition)
-    writer.field("secrets", secrets)
-    writer.field("user", user)
-    writer.field("environment", labels: environment)
-    writer.field("launcher", launcher)
-    writer.field("launcherOptions", labels: launcherOptions)
-    writer.field("retryDelay", retryDelay)
-    if let spread { writer.present("spread", spread) }
-    if let shareWorkspace { writer.present("shareWorkspace", shareWorkspace) }
-    if let repeatOnChange { writer.present("repeatOnChange", repeatOnChange) }
-    writer.field("retryScope", retryScope)
-    writer.field("undoesAll", undoesAll)
-    writer.field("inputs", labels: inputs)
-    writer.field("expectReboot", expectReboot)
-    writer.field("keepBackground", keepBackground)
-    writer.field("needsNothing", needsNothing)
-    if let stopOnError { writer.present("stopOnError", stopOnError) }
-    writer.endObject()
-  }
 }
 
 extension JobRevision: @unsafe ProtobufCBacked {
@@ -2309,22 +2177,6 @@ extension JobRevision: @unsafe ProtobufCBacked {
       unsafe c.pointee.commit = Writing.bytes(commit)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("version", version)
-    writer.field("createTime", createTime)
-    writer.field("author", author)
-    writer.field("cause", cause)
-    writer.field("restoredVersion", restoredVersion)
-    writer.field("changes", changes)
-    writer.field("job", job)
-    writer.field("schedulesRecorded", schedulesRecorded)
-    writer.field("schedules", schedules)
-    writer.field("rollbackChanges", rollbackChanges)
-    writer.field("commit", commit)
-    writer.endObject()
-  }
 }
 
 extension ListJobVersionsRequest: @unsafe ProtobufCBacked {
@@ -2363,14 +2215,6 @@ extension ListJobVersionsRequest: @unsafe ProtobufCBacked {
     if !pageToken.isEmpty {
       unsafe c.pointee.page_token = Writing.bytes(pageToken)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("job", job)
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.endObject()
   }
 }
 
@@ -2412,13 +2256,6 @@ extension ListJobVersionsResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("versions", versions)
-    writer.field("nextPageToken", nextPageToken)
-    writer.endObject()
-  }
 }
 
 extension GetJobVersionRequest: @unsafe ProtobufCBacked {
@@ -2453,13 +2290,6 @@ extension GetJobVersionRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.job = Writing.bytes(job)
     }
     unsafe c.pointee.version = version
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("job", job)
-    writer.field("version", version)
-    writer.endObject()
   }
 }
 
@@ -2500,15 +2330,6 @@ extension RollbackJobRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("job", job)
-    writer.field("version", version)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension IndexedLabel: @unsafe ProtobufCBacked {
@@ -2545,13 +2366,6 @@ extension IndexedLabel: @unsafe ProtobufCBacked {
     if !pointer.isEmpty {
       unsafe c.pointee.pointer = Writing.bytes(pointer)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("key", key)
-    writer.field("pointer", pointer)
-    writer.endObject()
   }
 }
 
@@ -2590,13 +2404,6 @@ extension EndedExecution: @unsafe ProtobufCBacked {
       unsafe c.pointee.end_time = Writing.instant(endTime)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.field("endTime", endTime)
-    writer.endObject()
-  }
 }
 
 extension CreateJobRequest: @unsafe ProtobufCBacked {
@@ -2634,13 +2441,6 @@ extension CreateJobRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("job", job)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension GetJobRequest: @unsafe ProtobufCBacked {
@@ -2673,12 +2473,6 @@ extension GetJobRequest: @unsafe ProtobufCBacked {
     if !job.isEmpty {
       unsafe c.pointee.job = Writing.bytes(job)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("job", job)
-    writer.endObject()
   }
 }
 
@@ -2734,17 +2528,6 @@ extension ListJobsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.enabled = enabled ? 1 : 0
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.field("filter", filter)
-    writer.field("orderBy", orderBy)
-    writer.field("module", module)
-    if let enabled { writer.present("enabled", enabled) }
-    writer.endObject()
-  }
 }
 
 extension ListJobsResponse: @unsafe ProtobufCBacked {
@@ -2797,15 +2580,6 @@ extension ListJobsResponse: @unsafe ProtobufCBacked {
     if let note {
       unsafe c.pointee.note = Writing.message(note)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("jobs", jobs)
-    writer.field("nextPageToken", nextPageToken)
-    writer.field("counts", counts)
-    writer.field("note", note)
-    writer.endObject()
   }
 }
 
@@ -2862,19 +2636,6 @@ extension SummarizeJobsRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.compare_durations = compareDurations ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("skip", skip)
-    writer.field("filter", filter)
-    writer.field("orderBy", orderBy)
-    writer.field("module", module)
-    writer.field("words", words)
-    writer.field("only", only)
-    writer.field("compareDurations", compareDurations)
-    writer.endObject()
-  }
 }
 
 extension SummarizeJobsResponse: @unsafe ProtobufCBacked {
@@ -2925,15 +2686,6 @@ extension SummarizeJobsResponse: @unsafe ProtobufCBacked {
     if let note {
       unsafe c.pointee.note = Writing.message(note)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("jobs", jobs)
-    writer.field("total", total)
-    writer.field("counts", counts)
-    writer.field("note", note)
-    writer.endObject()
   }
 }
 
@@ -3063,36 +2815,6 @@ extension JobSummary: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.watched = watched ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("module", module)
-    writer.field("queue", queue)
-    writer.field("description", description)
-    writer.field("disabled", disabled)
-    writer.field("runs", runs)
-    writer.field("failingSince", failingSince)
-    writer.field("failuresInARow", failuresInARow)
-    writer.field("lastSuccess", lastSuccess)
-    writer.field("lastFailure", lastFailure)
-    writer.field("deadLetters", deadLetters)
-    writer.field("running", running)
-    writer.field("waiting", waiting)
-    writer.field("stuck", stuck)
-    writer.field("usualDuration", usualDuration)
-    writer.field("lastRunTime", lastRunTime)
-    writer.field("nextRunTime", nextRunTime)
-    writer.field("nextRunSkipped", nextRunSkipped)
-    writer.field("schedules", schedules)
-    writer.field("scheduleCount", scheduleCount)
-    writer.field("events", events)
-    writer.field("atBoot", atBoot)
-    writer.field("health", health)
-    writer.field("formerDuration", formerDuration)
-    writer.field("watched", watched)
-    writer.endObject()
-  }
 }
 
 extension JobSummary.Run: @unsafe ProtobufCBacked {
@@ -3136,15 +2858,6 @@ extension JobSummary.Run: @unsafe ProtobufCBacked {
       unsafe c.pointee.duration = Writing.timeout(duration)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.field("state", state)
-    writer.field("endTime", endTime)
-    writer.field("duration", duration)
-    writer.endObject()
-  }
 }
 
 extension ListJobDaysRequest: @unsafe ProtobufCBacked {
@@ -3181,13 +2894,6 @@ extension ListJobDaysRequest: @unsafe ProtobufCBacked {
     if !module.isEmpty {
       unsafe c.pointee.module = Writing.bytes(module)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("job", job)
-    writer.field("module", module)
-    writer.endObject()
   }
 }
 
@@ -3230,13 +2936,6 @@ extension ListJobDaysResponse: @unsafe ProtobufCBacked {
     if let note {
       unsafe c.pointee.note = Writing.message(note)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("days", days)
-    writer.field("note", note)
-    writer.endObject()
   }
 }
 
@@ -3289,18 +2988,6 @@ extension ListJobDaysResponse.Day: @unsafe ProtobufCBacked {
       unsafe c.pointee.max_duration = Writing.timeout(maxDuration)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("startTime", startTime)
-    writer.field("completed", completed)
-    writer.field("failed", failed)
-    writer.field("cancelled", cancelled)
-    writer.field("minDuration", minDuration)
-    writer.field("meanDuration", meanDuration)
-    writer.field("maxDuration", maxDuration)
-    writer.endObject()
-  }
 }
 
 extension UpdateJobRequest: @unsafe ProtobufCBacked {
@@ -3344,15 +3031,6 @@ extension UpdateJobRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("job", job)
-    writer.field("updateMask", mask: updateMask)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension RenameJobRequest: @unsafe ProtobufCBacked {
@@ -3394,15 +3072,6 @@ extension RenameJobRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("job", job)
-    writer.field("newName", newName)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension DeleteJobRequest: @unsafe ProtobufCBacked {
@@ -3442,15 +3111,6 @@ extension DeleteJobRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("job", job)
-    writer.field("liveExecutions", liveExecutions)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension EnableJobRequest: @unsafe ProtobufCBacked {
@@ -3485,13 +3145,6 @@ extension EnableJobRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.job = Writing.bytes(job)
     }
     unsafe c.pointee.expected_version = expectedVersion
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("job", job)
-    writer.field("expectedVersion", expectedVersion)
-    writer.endObject()
   }
 }
 
@@ -3533,15 +3186,6 @@ extension DisableJobRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.note = Writing.bytes(note)
     }
     unsafe c.pointee.permanent = permanent ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("job", job)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("note", note)
-    writer.field("permanent", permanent)
-    writer.endObject()
   }
 }
 
@@ -3618,22 +3262,6 @@ extension ExecuteJobRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
     unsafe c.pointee.force = force ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("job", job)
-    writer.field("payload", json: payload, contentType: contentType)
-    writer.field("contentType", contentType)
-    writer.field("wait", wait)
-    writer.field("queue", queue)
-    writer.field("priority", priority)
-    writer.field("placement", placement)
-    writer.field("target", target)
-    writer.field("labels", labels: labels)
-    writer.field("validateOnly", validateOnly)
-    writer.field("force", force)
-    writer.endObject()
   }
 }
 
@@ -3717,23 +3345,6 @@ extension ApplyJobsRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.orphan = orphan ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("jobs", jobs)
-    writer.field("prune", prune)
-    writer.field("owner", owner)
-    writer.field("validateOnly", validateOnly)
-    writer.field("outdatedSchedules", outdatedSchedules)
-    writer.field("withSchedules", withSchedules)
-    writer.field("schedules", schedules)
-    writer.field("pruneOnly", pruneOnly)
-    writer.field("commit", commit)
-    writer.field("compareOnly", compareOnly)
-    writer.field("expectedVersions", expectedVersions)
-    writer.field("orphan", orphan)
-    writer.endObject()
-  }
 }
 
 extension ApplyJobsResponse: @unsafe ProtobufCBacked {
@@ -3769,12 +3380,6 @@ extension ApplyJobsResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_items = items.count
       unsafe c.pointee.items = Writing.messages(items)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("items", items)
-    writer.endObject()
   }
 }
 
@@ -3829,15 +3434,5 @@ extension ApplyJobsResponse.Item: @unsafe ProtobufCBacked {
     if let after {
       unsafe c.pointee.after = Writing.message(after)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("job", job)
-    writer.field("change", change)
-    writer.field("changedFields", changedFields)
-    writer.field("before", before)
-    writer.field("after", after)
-    writer.endObject()
   }
 }

@@ -1,6 +1,6 @@
 // Made by tools/generate from proto/carillon/v1/maintenance.proto; do not edit.
 // swift-format-ignore-file
-internal import CMessages
+internal import CWireMessages
 internal import CProtobufC
 public import Units
 
@@ -328,14 +328,6 @@ extension SaveSnapshotRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.offset = offset
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("rate", rate)
-    writer.field("token", token)
-    writer.field("offset", offset)
-    writer.endObject()
-  }
 }
 
 extension SaveSnapshotResponse: @unsafe ProtobufCBacked {
@@ -381,18 +373,6 @@ extension SaveSnapshotResponse: @unsafe ProtobufCBacked {
     case nil: break
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    switch item {
-    case .header(let value):
-      writer.present("header", value)
-    case .chunk(let value):
-      writer.present("chunk", value)
-    case nil: break
-    }
-    writer.endObject()
-  }
 }
 
 extension SaveSnapshotResponse.File: @unsafe ProtobufCBacked {
@@ -429,14 +409,6 @@ extension SaveSnapshotResponse.File: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.size = size
     unsafe c.pointee.crc32c = crc32c
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("size", size)
-    writer.field("crc32c", crc32c)
-    writer.endObject()
   }
 }
 
@@ -514,24 +486,6 @@ extension SaveSnapshotResponse.Header: @unsafe ProtobufCBacked {
       unsafe c.pointee.node = Writing.bytes(node)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("index", index)
-    writer.field("term", term)
-    writer.field("cluster", cluster)
-    writer.field("version", version)
-    writer.field("time", time)
-    writer.field("digest", digest)
-    writer.field("files", files)
-    writer.field("configuration", configuration)
-    writer.field("configurationIndex", configurationIndex)
-    writer.field("archive", archive)
-    writer.field("size", size)
-    writer.field("token", token)
-    writer.field("node", node)
-    writer.endObject()
-  }
 }
 
 extension SaveSnapshotResponse.Chunk: @unsafe ProtobufCBacked {
@@ -569,14 +523,6 @@ extension SaveSnapshotResponse.Chunk: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.crc32c = crc32c
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("offset", offset)
-    writer.field("data", data)
-    writer.field("crc32c", crc32c)
-    writer.endObject()
-  }
 }
 
 extension CreateBackupRequest: @unsafe ProtobufCBacked {
@@ -611,12 +557,6 @@ extension CreateBackupRequest: @unsafe ProtobufCBacked {
     if let settings {
       unsafe c.pointee.settings = Writing.message(settings)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("settings", settings)
-    writer.endObject()
   }
 }
 
@@ -657,14 +597,6 @@ extension CreateBackupResponse: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.size = size
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("location", location)
-    writer.field("node", node)
-    writer.field("size", size)
-    writer.endObject()
-  }
 }
 
 extension DiagnoseRequest: @unsafe ProtobufCBacked {
@@ -699,13 +631,6 @@ extension DiagnoseRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.node = Writing.bytes(node)
     }
     unsafe c.pointee.local = local ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("node", node)
-    writer.field("local", local)
-    writer.endObject()
   }
 }
 
@@ -768,20 +693,6 @@ extension DiagnoseResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.last_loss_time = Writing.instant(lastLossTime)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("node", node)
-    writer.field("check", check)
-    writer.field("verdict", verdict)
-    writer.field("finding", finding)
-    writer.field("remedy", remedy)
-    writer.field("measured", measured)
-    writer.field("advisory", advisory)
-    writer.field("subject", subject)
-    writer.field("lastLossTime", lastLossTime)
-    writer.endObject()
-  }
 }
 
 extension SetLogLevelRequest: @unsafe ProtobufCBacked {
@@ -823,14 +734,6 @@ extension SetLogLevelRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.expires_after = Writing.timeout(expiresAfter)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("level", level)
-    writer.field("label", label)
-    writer.field("expiresAfter", expiresAfter)
-    writer.endObject()
-  }
 }
 
 extension CompactRequest: @unsafe ProtobufCBacked {
@@ -864,12 +767,6 @@ extension CompactRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.node = Writing.bytes(node)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("node", node)
-    writer.endObject()
-  }
 }
 
 extension CompactResponse: @unsafe ProtobufCBacked {
@@ -902,12 +799,5 @@ extension CompactResponse: @unsafe ProtobufCBacked {
     unsafe carillon__v1__compact_response__init(c)
     unsafe c.pointee.bytes_before = bytesBefore
     unsafe c.pointee.bytes_after = bytesAfter
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("bytesBefore", bytesBefore)
-    writer.field("bytesAfter", bytesAfter)
-    writer.endObject()
   }
 }

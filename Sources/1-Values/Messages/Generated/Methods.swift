@@ -59,7 +59,7 @@ public enum Methods {
       path: "/carillon.v1.AccessService/CreateToken", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateTokenRequest", response: "carillon.v1.CreateTokenResponse", routes: [HTTPRoute(.post, "/api/v1/tokens", body: "*")],
-      since: 5, requestRules: MessageRules(36), responseRules: MessageRules(37))
+      since: 0, requestRules: MessageRules(36), responseRules: MessageRules(37))
     /// Redeems a machine's ticket for a certificate, or renews the certificate of an enrolled worker. The
     /// call needs no other credentials, because a certificate is useless without its private key.
     public static let enrol = Method(
@@ -85,19 +85,19 @@ public enum Methods {
       path: "/carillon.v1.AccessService/RotateToken", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RotateTokenRequest", response: "carillon.v1.CreateTokenResponse", routes: [HTTPRoute(.post, "/api/v1/tokens/{token}:rotate", body: "*")],
-      since: 5, requestRules: MessageRules(40), responseRules: MessageRules(37))
+      since: 0, requestRules: MessageRules(40), responseRules: MessageRules(37))
     /// Revokes one token, or all credentials and bindings of a principal.
     public static let revokeToken = Method(
       path: "/carillon.v1.AccessService/RevokeToken", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RevokeTokenRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/tokens:revoke", body: "*")],
-      since: 5, requestRules: MessageRules(41), responseRules: MessageRules(0))
+      since: 0, requestRules: MessageRules(41), responseRules: MessageRules(0))
     /// Grants a role to a principal.
     public static let createBinding = Method(
       path: "/carillon.v1.AccessService/CreateBinding", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateBindingRequest", response: "carillon.v1.Binding", routes: [HTTPRoute(.post, "/api/v1/bindings", body: "binding")],
-      since: 5, requestRules: MessageRules(44), responseRules: MessageRules(42))
+      since: 0, requestRules: MessageRules(44), responseRules: MessageRules(42))
     /// Lists role bindings.
     public static let listBindings = Method(
       path: "/carillon.v1.AccessService/ListBindings", role: .admin,
@@ -109,7 +109,7 @@ public enum Methods {
       path: "/carillon.v1.AccessService/DeleteBinding", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteBindingRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/bindings/{binding}", body: "")],
-      since: 5, requestRules: MessageRules(47), responseRules: MessageRules(0))
+      since: 0, requestRules: MessageRules(47), responseRules: MessageRules(0))
     /// Returns the caller's principal and roles.
     public static let whoAmI = Method(
       path: "/carillon.v1.AccessService/WhoAmI", role: .anyone,
@@ -123,13 +123,13 @@ public enum Methods {
       path: "/carillon.v1.AccessService/SignIn", role: .anyone,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SignInRequest", response: "carillon.v1.Token", routes: [HTTPRoute(.post, "/api/v1/access:signIn", body: "*")],
-      since: 7, requestRules: MessageRules(48), responseRules: MessageRules(30))
+      since: 0, requestRules: MessageRules(48), responseRules: MessageRules(30))
     /// Revokes the caller's token, which must have been created by SignIn or ExchangeToken.
     public static let signOut = Method(
       path: "/carillon.v1.AccessService/SignOut", role: .anyone,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SignOutRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/access:signOut", body: "*")],
-      since: 7, requestRules: MessageRules(49), responseRules: MessageRules(0))
+      since: 0, requestRules: MessageRules(49), responseRules: MessageRules(0))
     /// Lists audit events.
     public static let listAuditEvents = Method(
       path: "/carillon.v1.AccessService/ListAuditEvents", role: .admin,
@@ -141,13 +141,13 @@ public enum Methods {
       path: "/carillon.v1.AccessService/EnableAccess", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.EnableAccessRequest", response: "carillon.v1.AccessStatus", routes: [HTTPRoute(.post, "/api/v1/access:enable", body: "*")],
-      since: 5, requestRules: MessageRules(69), responseRules: MessageRules(71))
+      since: 0, requestRules: MessageRules(69), responseRules: MessageRules(71))
     /// Turns access control off. Tokens, bindings and audit events are kept.
     public static let disableAccess = Method(
       path: "/carillon.v1.AccessService/DisableAccess", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DisableAccessRequest", response: "carillon.v1.AccessStatus", routes: [HTTPRoute(.post, "/api/v1/access:disable", body: "*")],
-      since: 5, requestRules: MessageRules(70), responseRules: MessageRules(71))
+      since: 0, requestRules: MessageRules(70), responseRules: MessageRules(71))
     /// Checks whether access control permits a call. It also works while access control is off.
     public static let checkAccess = Method(
       path: "/carillon.v1.AccessService/CheckAccess", role: .anyone,
@@ -165,7 +165,7 @@ public enum Methods {
       path: "/carillon.v1.AccessService/CreateIssuer", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateIssuerRequest", response: "carillon.v1.Issuer", routes: [HTTPRoute(.post, "/api/v1/issuers", body: "issuer")],
-      since: 10, requestRules: MessageRules(51), responseRules: MessageRules(50))
+      since: 0, requestRules: MessageRules(51), responseRules: MessageRules(50))
     /// Returns an issuer.
     public static let getIssuer = Method(
       path: "/carillon.v1.AccessService/GetIssuer", role: .admin,
@@ -184,13 +184,13 @@ public enum Methods {
       path: "/carillon.v1.AccessService/UpdateIssuer", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateIssuerRequest", response: "carillon.v1.Issuer", routes: [HTTPRoute(.put, "/api/v1/issuers/{issuer.name}", body: "issuer"), HTTPRoute(.patch, "/api/v1/issuers/{issuer.name}", body: "issuer")],
-      since: 10, requestRules: MessageRules(55), responseRules: MessageRules(50))
+      since: 0, requestRules: MessageRules(55), responseRules: MessageRules(50))
     /// Deletes an issuer, together with its sign-ins and the bindings of its users and groups.
     public static let deleteIssuer = Method(
       path: "/carillon.v1.AccessService/DeleteIssuer", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteIssuerRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/issuers/{issuer}", body: "")],
-      since: 10, requestRules: MessageRules(56), responseRules: MessageRules(0))
+      since: 0, requestRules: MessageRules(56), responseRules: MessageRules(0))
     /// Returns the issuers through which a browser can sign in. The call needs no credentials.
     public static let getSignInOptions = Method(
       path: "/carillon.v1.AccessService/GetSignInOptions", role: .anyone,
@@ -204,14 +204,14 @@ public enum Methods {
       path: "/carillon.v1.AccessService/ExchangeToken", role: .anyone,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ExchangeTokenRequest", response: "carillon.v1.Token", routes: [HTTPRoute(.post, "/api/v1/access:exchangeToken", body: "*")],
-      since: 10, requestRules: MessageRules(66), responseRules: MessageRules(30))
+      since: 0, requestRules: MessageRules(66), responseRules: MessageRules(30))
     /// Locks a principal out, or lets it in again. A lock-out revokes the principal's tokens and sign-ins,
     /// and suspends its roles.
     public static let setLockOut = Method(
       path: "/carillon.v1.AccessService/SetLockOut", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SetLockOutRequest", response: "carillon.v1.Person", routes: [HTTPRoute(.post, "/api/v1/access:setLockOut", body: "*")],
-      since: 11, requestRules: MessageRules(61), responseRules: MessageRules(60))
+      since: 0, requestRules: MessageRules(61), responseRules: MessageRules(60))
     /// Lists the users who have signed in through an issuer, and the principals that are locked out.
     public static let listPeople = Method(
       path: "/carillon.v1.AccessService/ListPeople", role: .admin,
@@ -230,7 +230,7 @@ public enum Methods {
       path: "/carillon.v1.AccessService/CreateTeam", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateTeamRequest", response: "carillon.v1.Team", routes: [HTTPRoute(.post, "/api/v1/teams", body: "team")],
-      since: 12, requestRules: MessageRules(84), responseRules: MessageRules(81))
+      since: 0, requestRules: MessageRules(84), responseRules: MessageRules(81))
     /// Returns a team, with everything that its jobs can use.
     public static let getTeam = Method(
       path: "/carillon.v1.AccessService/GetTeam", role: .viewer,
@@ -248,20 +248,20 @@ public enum Methods {
       path: "/carillon.v1.AccessService/UpdateTeam", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateTeamRequest", response: "carillon.v1.Team", routes: [HTTPRoute(.put, "/api/v1/teams/{team.name}", body: "team"), HTTPRoute(.patch, "/api/v1/teams/{team.name}", body: "team")],
-      since: 12, requestRules: MessageRules(88), responseRules: MessageRules(81))
+      since: 0, requestRules: MessageRules(88), responseRules: MessageRules(81))
     /// Deletes a team that has no jobs, together with its bindings. Its hosts no longer belong to it.
     public static let deleteTeam = Method(
       path: "/carillon.v1.AccessService/DeleteTeam", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteTeamRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/teams/{team}", body: "")],
-      since: 12, requestRules: MessageRules(89), responseRules: MessageRules(0))
+      since: 0, requestRules: MessageRules(89), responseRules: MessageRules(0))
     /// Records how the sync of a team's job files ended, so that the team can read its errors. The team's
     /// syncers may call it too.
     public static let recordSync = Method(
       path: "/carillon.v1.AccessService/RecordSync", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RecordSyncRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/teams/{team}:recordSync", body: "*")],
-      since: 12, requestRules: MessageRules(90), responseRules: MessageRules(0))
+      since: 0, requestRules: MessageRules(90), responseRules: MessageRules(0))
 
     public static let all: [Method] = [createToken, enrol, replaceAuthority, listTokens, rotateToken, revokeToken, createBinding, listBindings, deleteBinding, whoAmI, signIn, signOut, listAuditEvents, enableAccess, disableAccess, checkAccess, getAccessReport, createIssuer, getIssuer, listIssuers, updateIssuer, deleteIssuer, getSignInOptions, exchangeToken, setLockOut, listPeople, getDisplayNames, createTeam, getTeam, listTeams, updateTeam, deleteTeam, recordSync]
   }
@@ -287,7 +287,7 @@ public enum Methods {
       path: "/carillon.v1.OperationService/CancelOperation", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CancelOperationRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/operations/{operation}:cancel", body: "*")],
-      since: 6, requestRules: MessageRules(96), responseRules: MessageRules(91))
+      since: 0, requestRules: MessageRules(96), responseRules: MessageRules(91))
     /// Waits until an operation has ended, and returns it. At the call's deadline, it returns the
     /// operation in its current state.
     public static let waitOperation = Method(
@@ -308,7 +308,7 @@ public enum Methods {
       path: "/carillon.v1.ScheduleService/CreateSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateScheduleRequest", response: "carillon.v1.Schedule", routes: [HTTPRoute(.post, "/api/v1/schedules", body: "schedule")],
-      since: 1, requestRules: MessageRules(101), responseRules: MessageRules(98))
+      since: 0, requestRules: MessageRules(101), responseRules: MessageRules(98))
     /// Returns a schedule.
     public static let getSchedule = Method(
       path: "/carillon.v1.ScheduleService/GetSchedule", role: .viewer,
@@ -326,37 +326,37 @@ public enum Methods {
       path: "/carillon.v1.ScheduleService/UpdateSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateScheduleRequest", response: "carillon.v1.Schedule", routes: [HTTPRoute(.put, "/api/v1/schedules/{schedule.name=**}", body: "schedule"), HTTPRoute(.patch, "/api/v1/schedules/{schedule.name=**}", body: "schedule")],
-      since: 1, requestRules: MessageRules(105), responseRules: MessageRules(98))
+      since: 0, requestRules: MessageRules(105), responseRules: MessageRules(98))
     /// Deletes a schedule, with its history of skipped runs.
     public static let deleteSchedule = Method(
       path: "/carillon.v1.ScheduleService/DeleteSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteScheduleRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/schedules/{schedule=**}", body: "")],
-      since: 1, requestRules: MessageRules(106), responseRules: MessageRules(0))
+      since: 0, requestRules: MessageRules(106), responseRules: MessageRules(0))
     /// Pauses a schedule. Its runs are skipped until it resumes.
     public static let pauseSchedule = Method(
       path: "/carillon.v1.ScheduleService/PauseSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PauseScheduleRequest", response: "carillon.v1.Schedule", routes: [HTTPRoute(.post, "/api/v1/schedules/{schedule=**}:pause", body: "*")],
-      since: 1, requestRules: MessageRules(107), responseRules: MessageRules(98))
+      since: 0, requestRules: MessageRules(107), responseRules: MessageRules(98))
     /// Resumes a paused schedule. The runs that were skipped during the pause are not repeated.
     public static let resumeSchedule = Method(
       path: "/carillon.v1.ScheduleService/ResumeSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResumeScheduleRequest", response: "carillon.v1.Schedule", routes: [HTTPRoute(.post, "/api/v1/schedules/{schedule=**}:resume", body: "*")],
-      since: 1, requestRules: MessageRules(108), responseRules: MessageRules(98))
+      since: 0, requestRules: MessageRules(108), responseRules: MessageRules(98))
     /// Runs a schedule's job now, even during a pause. The scheduled times do not change.
     public static let triggerSchedule = Method(
       path: "/carillon.v1.ScheduleService/TriggerSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.TriggerScheduleRequest", response: "carillon.v1.TriggerScheduleResponse", routes: [HTTPRoute(.post, "/api/v1/schedules/{schedule=**}:trigger", body: "*")],
-      since: 1, requestRules: MessageRules(109), responseRules: MessageRules(110))
+      since: 0, requestRules: MessageRules(109), responseRules: MessageRules(110))
     /// Skips upcoming scheduled runs, or withdraws such a request.
     public static let skipDueTimes = Method(
       path: "/carillon.v1.ScheduleService/SkipDueTimes", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SkipDueTimesRequest", response: "carillon.v1.Schedule", routes: [HTTPRoute(.post, "/api/v1/schedules/{schedule=**}:skip", body: "*")],
-      since: 6, requestRules: MessageRules(111), responseRules: MessageRules(98))
+      since: 0, requestRules: MessageRules(111), responseRules: MessageRules(98))
     /// Lists the upcoming runs of all schedules, with the usual duration of each.
     public static let forecast = Method(
       path: "/carillon.v1.ScheduleService/Forecast", role: .viewer,
@@ -368,7 +368,7 @@ public enum Methods {
       path: "/carillon.v1.ScheduleService/BackfillSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.BackfillScheduleRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/schedules/{schedule=**}:backfill", body: "*")],
-      since: 6, requestRules: MessageRules(115), responseRules: MessageRules(91))
+      since: 0, requestRules: MessageRules(115), responseRules: MessageRules(91))
     /// Describes a schedule in plain words, and lists its next scheduled times.
     public static let previewSchedule = Method(
       path: "/carillon.v1.ScheduleService/PreviewSchedule", role: .viewer,
@@ -386,7 +386,7 @@ public enum Methods {
       path: "/carillon.v1.ScheduleService/CreateCalendar", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateCalendarRequest", response: "carillon.v1.Calendar", routes: [HTTPRoute(.post, "/api/v1/calendars", body: "calendar")],
-      since: 9, requestRules: MessageRules(123), responseRules: MessageRules(122))
+      since: 0, requestRules: MessageRules(123), responseRules: MessageRules(122))
     /// Returns a calendar.
     public static let getCalendar = Method(
       path: "/carillon.v1.ScheduleService/GetCalendar", role: .viewer,
@@ -404,13 +404,13 @@ public enum Methods {
       path: "/carillon.v1.ScheduleService/UpdateCalendar", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateCalendarRequest", response: "carillon.v1.Calendar", routes: [HTTPRoute(.put, "/api/v1/calendars/{calendar.name}", body: "calendar")],
-      since: 9, requestRules: MessageRules(127), responseRules: MessageRules(122))
+      since: 0, requestRules: MessageRules(127), responseRules: MessageRules(122))
     /// Deletes a calendar. The call fails while a schedule uses the calendar.
     public static let deleteCalendar = Method(
       path: "/carillon.v1.ScheduleService/DeleteCalendar", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteCalendarRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/calendars/{calendar}", body: "")],
-      since: 9, requestRules: MessageRules(128), responseRules: MessageRules(0))
+      since: 0, requestRules: MessageRules(128), responseRules: MessageRules(0))
 
     public static let all: [Method] = [createSchedule, getSchedule, listSchedules, updateSchedule, deleteSchedule, pauseSchedule, resumeSchedule, triggerSchedule, skipDueTimes, forecast, backfillSchedule, previewSchedule, listSkips, createCalendar, getCalendar, listCalendars, updateCalendar, deleteCalendar]
   }
@@ -424,13 +424,13 @@ public enum Methods {
       path: "/carillon.v1.ExecutionService/Enqueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.EnqueueRequest", response: "carillon.v1.EnqueueResponse", routes: [HTTPRoute(.post, "/api/v1/executions", body: "*")],
-      since: 1, requestRules: MessageRules(137), responseRules: MessageRules(138))
+      since: 0, requestRules: MessageRules(137), responseRules: MessageRules(138))
     /// Creates up to 10,000 executions. Either all of them are accepted, or none.
     public static let enqueueBatch = Method(
       path: "/carillon.v1.ExecutionService/EnqueueBatch", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.EnqueueBatchRequest", response: "carillon.v1.EnqueueBatchResponse", routes: [HTTPRoute(.post, "/api/v1/executions:batch", body: "*")],
-      since: 1, requestRules: MessageRules(139), responseRules: MessageRules(140))
+      since: 0, requestRules: MessageRules(139), responseRules: MessageRules(140))
     /// Returns an execution.
     public static let getExecution = Method(
       path: "/carillon.v1.ExecutionService/GetExecution", role: .viewer,
@@ -456,39 +456,39 @@ public enum Methods {
       path: "/carillon.v1.ExecutionService/CancelExecution", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CancelExecutionRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.post, "/api/v1/executions/{execution}:cancel", body: "*")],
-      since: 1, requestRules: MessageRules(145), responseRules: MessageRules(129))
+      since: 0, requestRules: MessageRules(145), responseRules: MessageRules(129))
     /// Ends the running attempt as LOST without waiting for its worker, and invalidates its lease. The
     /// process may still be running. The execution then continues as it would after any lost attempt.
     public static let abandonExecution = Method(
       path: "/carillon.v1.ExecutionService/AbandonExecution", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AbandonExecutionRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.post, "/api/v1/executions/{execution}:abandon", body: "*")],
-      since: 10, requestRules: MessageRules(146), responseRules: MessageRules(129))
+      since: 0, requestRules: MessageRules(146), responseRules: MessageRules(129))
     /// Deletes an execution that has ended, and those of its ended parts that the caller may delete.
     public static let deleteExecution = Method(
       path: "/carillon.v1.ExecutionService/DeleteExecution", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteExecutionRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/executions/{execution}", body: "")],
-      since: 1, requestRules: MessageRules(147), responseRules: MessageRules(0))
+      since: 0, requestRules: MessageRules(147), responseRules: MessageRules(0))
     /// Runs ended executions again, as new executions. With a filter, the work is done by an operation.
     public static let requeueExecutions = Method(
       path: "/carillon.v1.ExecutionService/RequeueExecutions", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RequeueExecutionsRequest", response: "carillon.v1.RequeueExecutionsResponse", routes: [HTTPRoute(.post, "/api/v1/executions:requeue", body: "*")],
-      since: 1, requestRules: MessageRules(148), responseRules: MessageRules(151))
+      since: 0, requestRules: MessageRules(148), responseRules: MessageRules(151))
     /// Starts an operation that removes executions from the list of dead letters. The executions remain
     /// until retention deletes them.
     public static let discardExecutions = Method(
       path: "/carillon.v1.ExecutionService/DiscardExecutions", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DiscardExecutionsRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/executions:discard", body: "*")],
-      since: 6, requestRules: MessageRules(153), responseRules: MessageRules(91))
+      since: 0, requestRules: MessageRules(153), responseRules: MessageRules(91))
     /// Starts an operation that cancels the selected executions.
     public static let cancelExecutions = Method(
       path: "/carillon.v1.ExecutionService/CancelExecutions", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CancelExecutionsRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/executions:cancel", body: "*")],
-      since: 6, requestRules: MessageRules(154), responseRules: MessageRules(91))
+      since: 0, requestRules: MessageRules(154), responseRules: MessageRules(91))
     /// Returns the log lines of an attempt.
     public static let listLogs = Method(
       path: "/carillon.v1.ExecutionService/ListLogs", role: .viewer,
@@ -526,14 +526,14 @@ public enum Methods {
       path: "/carillon.v1.ExecutionService/ApproveExecution", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ApproveExecutionRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.post, "/api/v1/executions/{execution}:approve", body: "*")],
-      since: 9, requestRules: MessageRules(169), responseRules: MessageRules(129))
+      since: 0, requestRules: MessageRules(169), responseRules: MessageRules(129))
     /// Rejects an execution that is waiting for approval. The execution ends as CANCELLED, with the reason
     /// REFUSED.
     public static let refuseExecution = Method(
       path: "/carillon.v1.ExecutionService/RefuseExecution", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RefuseExecutionRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.post, "/api/v1/executions/{execution}:refuse", body: "*")],
-      since: 9, requestRules: MessageRules(170), responseRules: MessageRules(129))
+      since: 0, requestRules: MessageRules(170), responseRules: MessageRules(129))
     /// Returns what a live execution will run and where, which is what an approval covers.
     public static let getRunPlan = Method(
       path: "/carillon.v1.ExecutionService/GetRunPlan", role: .viewer,
@@ -551,7 +551,7 @@ public enum Methods {
       path: "/carillon.v1.ExecutionService/RunCommand", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RunCommandRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.post, "/api/v1/executions:runCommand", body: "*")],
-      since: 10, requestRules: MessageRules(177), responseRules: MessageRules(129))
+      since: 0, requestRules: MessageRules(177), responseRules: MessageRules(129))
     /// Returns what changed between the last success of an execution's job and the execution.
     public static let getExecutionChanges = Method(
       path: "/carillon.v1.ExecutionService/GetExecutionChanges", role: .viewer,
@@ -572,13 +572,13 @@ public enum Methods {
       path: "/carillon.v1.WorkerService/Work", role: .worker,
       isClientStreaming: true, isServerStreaming: true,
       request: "carillon.v1.WorkRequest", response: "carillon.v1.WorkResponse", routes: [HTTPRoute(.post, "/api/v1/sessions:work", body: "*")],
-      since: 1, requestRules: MessageRules(203), responseRules: MessageRules(207))
+      since: 0, requestRules: MessageRules(203), responseRules: MessageRules(207))
     /// Opens a session for a worker, or resumes an existing one.
     public static let openSession = Method(
       path: "/carillon.v1.WorkerService/OpenSession", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.OpenSessionRequest", response: "carillon.v1.OpenSessionResponse", routes: [HTTPRoute(.post, "/api/v1/sessions", body: "hello")],
-      since: 1, requestRules: MessageRules(213), responseRules: MessageRules(214))
+      since: 0, requestRules: MessageRules(213), responseRules: MessageRules(214))
     /// Renews a session, and returns pending cancellations. Call it at least every third of the session's
     /// `ttl`.
     public static let keepAlive = Method(
@@ -598,31 +598,31 @@ public enum Methods {
       path: "/carillon.v1.WorkerService/ExtendLease", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ExtendLeaseRequest", response: "carillon.v1.ExtendLeaseResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:extend", body: "*")],
-      since: 1, requestRules: MessageRules(219), responseRules: MessageRules(220))
+      since: 0, requestRules: MessageRules(219), responseRules: MessageRules(220))
     /// Reports that an attempt succeeded.
     public static let completeExecution = Method(
       path: "/carillon.v1.WorkerService/CompleteExecution", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CompleteExecutionRequest", response: "carillon.v1.CompleteExecutionResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:complete", body: "*")],
-      since: 1, requestRules: MessageRules(221), responseRules: MessageRules(222))
+      since: 0, requestRules: MessageRules(221), responseRules: MessageRules(222))
     /// Reports that an attempt did not succeed.
     public static let failExecution = Method(
       path: "/carillon.v1.WorkerService/FailExecution", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.FailExecutionRequest", response: "carillon.v1.FailExecutionResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:fail", body: "*")],
-      since: 1, requestRules: MessageRules(223), responseRules: MessageRules(224))
+      since: 0, requestRules: MessageRules(223), responseRules: MessageRules(224))
     /// Appends a chunk of lines to an attempt's log.
     public static let appendLogs = Method(
       path: "/carillon.v1.WorkerService/AppendLogs", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AppendLogsRequest", response: "carillon.v1.AppendLogsResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:appendLogs", body: "*")],
-      since: 1, requestRules: MessageRules(225), responseRules: MessageRules(226))
+      since: 0, requestRules: MessageRules(225), responseRules: MessageRules(226))
     /// Reports the progress of a running attempt.
     public static let reportProgress = Method(
       path: "/carillon.v1.WorkerService/ReportProgress", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReportProgressRequest", response: "carillon.v1.ReportProgressResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:reportProgress", body: "*")],
-      since: 1, requestRules: MessageRules(227), responseRules: MessageRules(228))
+      since: 0, requestRules: MessageRules(227), responseRules: MessageRules(228))
     /// Lists the results of children and steps that did not fit into a lease. Only the holder of the lease
     /// may call it.
     public static let listChildResults = Method(
@@ -641,14 +641,14 @@ public enum Methods {
       path: "/carillon.v1.WorkerService/CloseSession", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CloseSessionRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:close", body: "*")],
-      since: 1, requestRules: MessageRules(229), responseRules: MessageRules(0))
+      since: 0, requestRules: MessageRules(229), responseRules: MessageRules(0))
     /// Reports the start or the end of a run of a watched job. It needs no session, and a repeated report
     /// changes nothing. If the job is no longer watched, a run that started since makes it unhealthy.
     public static let reportRun = Method(
       path: "/carillon.v1.WorkerService/ReportRun", role: .reporter,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReportRunRequest", response: "carillon.v1.ReportRunResponse", routes: [HTTPRoute(.post, "/api/v1/jobs/{job}:report", body: "*")],
-      since: 12, requestRules: MessageRules(237), responseRules: MessageRules(238))
+      since: 0, requestRules: MessageRules(237), responseRules: MessageRules(238))
     /// Lists the workers that have a session.
     public static let listWorkers = Method(
       path: "/carillon.v1.WorkerService/ListWorkers", role: .viewer,
@@ -667,7 +667,7 @@ public enum Methods {
       path: "/carillon.v1.WorkerService/DrainWorker", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DrainWorkerRequest", response: "carillon.v1.Worker", routes: [HTTPRoute(.post, "/api/v1/workers/{worker}:drain", body: "*")],
-      since: 1, requestRules: MessageRules(235), responseRules: MessageRules(231))
+      since: 0, requestRules: MessageRules(235), responseRules: MessageRules(231))
 
     public static let all: [Method] = [work, openSession, keepAlive, leaseExecutions, extendLease, completeExecution, failExecution, appendLogs, reportProgress, listChildResults, checkWorkspaces, closeSession, reportRun, listWorkers, getWorker, drainWorker]
   }
@@ -693,38 +693,38 @@ public enum Methods {
       path: "/carillon.v1.QueueService/UpdateQueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateQueueRequest", response: "carillon.v1.Queue", routes: [HTTPRoute(.put, "/api/v1/queues/{queue.name}", body: "queue"), HTTPRoute(.patch, "/api/v1/queues/{queue.name}", body: "queue")],
-      since: 1, requestRules: MessageRules(245), responseRules: MessageRules(239))
+      since: 0, requestRules: MessageRules(245), responseRules: MessageRules(239))
     /// Pauses a queue. It still accepts executions, but none of them starts. Running attempts continue.
     public static let pauseQueue = Method(
       path: "/carillon.v1.QueueService/PauseQueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PauseQueueRequest", response: "carillon.v1.Queue", routes: [HTTPRoute(.post, "/api/v1/queues/{queue}:pause", body: "*")],
-      since: 1, requestRules: MessageRules(246), responseRules: MessageRules(239))
+      since: 0, requestRules: MessageRules(246), responseRules: MessageRules(239))
     /// Resumes a paused queue.
     public static let resumeQueue = Method(
       path: "/carillon.v1.QueueService/ResumeQueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResumeQueueRequest", response: "carillon.v1.Queue", routes: [HTTPRoute(.post, "/api/v1/queues/{queue}:resume", body: "*")],
-      since: 1, requestRules: MessageRules(247), responseRules: MessageRules(239))
+      since: 0, requestRules: MessageRules(247), responseRules: MessageRules(239))
     /// Starts an operation that cancels the executions that wait in a queue. It spares flows that have
     /// begun, and their parts.
     public static let purgeQueue = Method(
       path: "/carillon.v1.QueueService/PurgeQueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PurgeQueueRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/queues/{queue}:purge", body: "*")],
-      since: 6, requestRules: MessageRules(248), responseRules: MessageRules(91))
+      since: 0, requestRules: MessageRules(248), responseRules: MessageRules(91))
     /// Starts an operation that changes the priority of the executions that wait in a queue.
     public static let reprioritizeQueue = Method(
       path: "/carillon.v1.QueueService/ReprioritizeQueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReprioritizeQueueRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/queues/{queue}:reprioritize", body: "*")],
-      since: 6, requestRules: MessageRules(249), responseRules: MessageRules(91))
+      since: 0, requestRules: MessageRules(249), responseRules: MessageRules(91))
     /// Creates a pool.
     public static let createPool = Method(
       path: "/carillon.v1.QueueService/CreatePool", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreatePoolRequest", response: "carillon.v1.Pool", routes: [HTTPRoute(.post, "/api/v1/pools", body: "pool")],
-      since: 9, requestRules: MessageRules(251), responseRules: MessageRules(250))
+      since: 0, requestRules: MessageRules(251), responseRules: MessageRules(250))
     /// Returns a pool.
     public static let getPool = Method(
       path: "/carillon.v1.QueueService/GetPool", role: .viewer,
@@ -742,13 +742,13 @@ public enum Methods {
       path: "/carillon.v1.QueueService/UpdatePool", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdatePoolRequest", response: "carillon.v1.Pool", routes: [HTTPRoute(.put, "/api/v1/pools/{pool.name}", body: "pool"), HTTPRoute(.patch, "/api/v1/pools/{pool.name}", body: "pool")],
-      since: 9, requestRules: MessageRules(255), responseRules: MessageRules(250))
+      since: 0, requestRules: MessageRules(255), responseRules: MessageRules(250))
     /// Deletes a pool. The call fails while a job or a live execution claims the pool.
     public static let deletePool = Method(
       path: "/carillon.v1.QueueService/DeletePool", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeletePoolRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/pools/{pool}", body: "")],
-      since: 9, requestRules: MessageRules(256), responseRules: MessageRules(0))
+      since: 0, requestRules: MessageRules(256), responseRules: MessageRules(0))
     /// Lists the holds that handlers have set and that are still in effect.
     public static let listHolds = Method(
       path: "/carillon.v1.QueueService/ListHolds", role: .viewer,
@@ -760,19 +760,19 @@ public enum Methods {
       path: "/carillon.v1.QueueService/ReleaseHold", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReleaseHoldRequest", response: "carillon.v1.HoldRecord", routes: [HTTPRoute(.post, "/api/v1/holds/{hold}:release", body: "*")],
-      since: 9, requestRules: MessageRules(260), responseRules: MessageRules(257))
+      since: 0, requestRules: MessageRules(260), responseRules: MessageRules(257))
     /// Starts a freeze. Nothing in its scope starts until it ends, but running attempts continue.
     public static let freeze = Method(
       path: "/carillon.v1.QueueService/Freeze", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.FreezeRequest", response: "carillon.v1.FreezeRecord", routes: [HTTPRoute(.post, "/api/v1/freezes", body: "*")],
-      since: 7, requestRules: MessageRules(261), responseRules: MessageRules(262))
+      since: 0, requestRules: MessageRules(261), responseRules: MessageRules(262))
     /// Ends a freeze, and optionally starts the scheduled runs that it skipped.
     public static let unfreeze = Method(
       path: "/carillon.v1.QueueService/Unfreeze", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UnfreezeRequest", response: "carillon.v1.FreezeRecord", routes: [HTTPRoute(.post, "/api/v1/freezes/{freeze}:unfreeze", body: "*")],
-      since: 7, requestRules: MessageRules(263), responseRules: MessageRules(262))
+      since: 0, requestRules: MessageRules(263), responseRules: MessageRules(262))
     /// Lists the freezes that are in effect, and optionally those that have ended.
     public static let listFreezes = Method(
       path: "/carillon.v1.QueueService/ListFreezes", role: .viewer,
@@ -857,7 +857,7 @@ public enum Methods {
       path: "/carillon.v1.ClusterService/Release", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReleaseRequest", response: "carillon.v1.ReleaseResponse", routes: [HTTPRoute(.post, "/api/v1/cluster:release", body: "*")],
-      since: 1, requestRules: MessageRules(288), responseRules: MessageRules(289))
+      since: 0, requestRules: MessageRules(288), responseRules: MessageRules(289))
     /// Confirms that the nodes' system clocks are correct, so that the cluster follows them at once. If the
     /// cluster's time is ahead of the clocks, it is set back, together with its timers. The call fails with
     /// FAILED_PRECONDITION if the leader's clock differs from the median of the voters' clocks.
@@ -865,13 +865,13 @@ public enum Methods {
       path: "/carillon.v1.ClusterService/ConfirmTime", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ConfirmTimeRequest", response: "carillon.v1.ConfirmTimeResponse", routes: [HTTPRoute(.post, "/api/v1/cluster:confirmTime", body: "*")],
-      since: 11, requestRules: MessageRules(286), responseRules: MessageRules(287))
+      since: 0, requestRules: MessageRules(286), responseRules: MessageRules(287))
     /// Replaces the time zone data that the cluster uses to compute scheduled times.
     public static let updateZones = Method(
       path: "/carillon.v1.ClusterService/UpdateZones", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateZonesRequest", response: "carillon.v1.UpdateZonesResponse", routes: [HTTPRoute(.put, "/api/v1/zones", body: "*")],
-      since: 1, requestRules: MessageRules(291), responseRules: MessageRules(292))
+      since: 0, requestRules: MessageRules(291), responseRules: MessageRules(292))
     /// Returns information about the cluster's time zone data.
     public static let getZones = Method(
       path: "/carillon.v1.ClusterService/GetZones", role: .viewer,
@@ -891,7 +891,7 @@ public enum Methods {
       path: "/carillon.v1.EventService/PublishEvents", role: .publisher,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PublishEventsRequest", response: "carillon.v1.PublishEventsResponse", routes: [HTTPRoute(.post, "/api/v1/events", body: "*")],
-      since: 1, requestRules: MessageRules(297), responseRules: MessageRules(298))
+      since: 0, requestRules: MessageRules(297), responseRules: MessageRules(298))
     /// Returns an event.
     public static let getEvent = Method(
       path: "/carillon.v1.EventService/GetEvent", role: .viewer,
@@ -909,7 +909,7 @@ public enum Methods {
       path: "/carillon.v1.EventService/CancelEvent", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CancelEventRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/events/-/{event}:cancel", body: "*")],
-      since: 9, requestRules: MessageRules(301), responseRules: MessageRules(0))
+      since: 0, requestRules: MessageRules(301), responseRules: MessageRules(0))
     /// Streams the stored events from an offset or a time, and then new events, with none missing in
     /// between. Without a starting point, it streams only new events.
     public static let subscribe = Method(
@@ -929,13 +929,13 @@ public enum Methods {
       path: "/carillon.v1.EventService/ReplayEvents", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReplayEventsRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/events:replay", body: "*")],
-      since: 9, requestRules: MessageRules(314), responseRules: MessageRules(91))
+      since: 0, requestRules: MessageRules(314), responseRules: MessageRules(91))
     /// Creates an event type.
     public static let createEventType = Method(
       path: "/carillon.v1.EventService/CreateEventType", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateEventTypeRequest", response: "carillon.v1.EventType", routes: [HTTPRoute(.post, "/api/v1/eventTypes", body: "event_type")],
-      since: 9, requestRules: MessageRules(316), responseRules: MessageRules(315))
+      since: 0, requestRules: MessageRules(316), responseRules: MessageRules(315))
     /// Returns an event type.
     public static let getEventType = Method(
       path: "/carillon.v1.EventService/GetEventType", role: .viewer,
@@ -953,13 +953,13 @@ public enum Methods {
       path: "/carillon.v1.EventService/UpdateEventType", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateEventTypeRequest", response: "carillon.v1.EventType", routes: [HTTPRoute(.put, "/api/v1/eventTypes/{event_type.name}", body: "event_type")],
-      since: 9, requestRules: MessageRules(320), responseRules: MessageRules(315))
+      since: 0, requestRules: MessageRules(320), responseRules: MessageRules(315))
     /// Deletes an event type. The call fails while a module declares the type.
     public static let deleteEventType = Method(
       path: "/carillon.v1.EventService/DeleteEventType", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteEventTypeRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/eventTypes/{event_type}", body: "")],
-      since: 9, requestRules: MessageRules(321), responseRules: MessageRules(0))
+      since: 0, requestRules: MessageRules(321), responseRules: MessageRules(0))
 
     public static let all: [Method] = [publishEvents, getEvent, listEvents, cancelEvent, subscribe, traceEvent, replayEvents, createEventType, getEventType, listEventTypes, updateEventType, deleteEventType]
   }
@@ -973,7 +973,7 @@ public enum Methods {
       path: "/carillon.v1.ConsumerService/CreateConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.post, "/api/v1/consumers", body: "consumer")],
-      since: 9, requestRules: MessageRules(323), responseRules: MessageRules(322))
+      since: 0, requestRules: MessageRules(323), responseRules: MessageRules(322))
     /// Returns a consumer.
     public static let getConsumer = Method(
       path: "/carillon.v1.ConsumerService/GetConsumer", role: .viewer,
@@ -991,32 +991,32 @@ public enum Methods {
       path: "/carillon.v1.ConsumerService/UpdateConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.put, "/api/v1/consumers/{consumer.name}", body: "consumer")],
-      since: 9, requestRules: MessageRules(327), responseRules: MessageRules(322))
+      since: 0, requestRules: MessageRules(327), responseRules: MessageRules(322))
     /// Deletes a consumer.
     public static let deleteConsumer = Method(
       path: "/carillon.v1.ConsumerService/DeleteConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteConsumerRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/consumers/{consumer}", body: "")],
-      since: 9, requestRules: MessageRules(328), responseRules: MessageRules(0))
+      since: 0, requestRules: MessageRules(328), responseRules: MessageRules(0))
     /// Pauses the deliveries of a consumer.
     public static let pauseConsumer = Method(
       path: "/carillon.v1.ConsumerService/PauseConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PauseConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:pause", body: "*")],
-      since: 9, requestRules: MessageRules(329), responseRules: MessageRules(322))
+      since: 0, requestRules: MessageRules(329), responseRules: MessageRules(322))
     /// Resumes the deliveries of a paused consumer.
     public static let resumeConsumer = Method(
       path: "/carillon.v1.ConsumerService/ResumeConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResumeConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:resume", body: "*")],
-      since: 9, requestRules: MessageRules(330), responseRules: MessageRules(322))
+      since: 0, requestRules: MessageRules(330), responseRules: MessageRules(322))
     /// Moves a consumer to an offset or a time. Its pending events are dropped, and its dead letters are
     /// kept.
     public static let seekConsumer = Method(
       path: "/carillon.v1.ConsumerService/SeekConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SeekConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:seek", body: "*")],
-      since: 9, requestRules: MessageRules(331), responseRules: MessageRules(322))
+      since: 0, requestRules: MessageRules(331), responseRules: MessageRules(322))
     /// Returns deliveries as soon as there are any, or an empty response after `wait`.
     public static let fetch = Method(
       path: "/carillon.v1.ConsumerService/Fetch", role: .operator,
@@ -1035,26 +1035,26 @@ public enum Methods {
       path: "/carillon.v1.ConsumerService/Acknowledge", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AcknowledgeRequest", response: "carillon.v1.AcknowledgeResponse", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:acknowledge", body: "*")],
-      since: 9, requestRules: MessageRules(343), responseRules: MessageRules(344))
+      since: 0, requestRules: MessageRules(343), responseRules: MessageRules(344))
     /// Reports that events could not be processed. They are delivered again later, or become dead letters.
     public static let reject = Method(
       path: "/carillon.v1.ConsumerService/Reject", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RejectRequest", response: "carillon.v1.RejectResponse", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:reject", body: "*")],
-      since: 9, requestRules: MessageRules(345), responseRules: MessageRules(346))
+      since: 0, requestRules: MessageRules(345), responseRules: MessageRules(346))
     /// Hands back deliveries that the client has not begun to process. They do not count towards
     /// `max_deliveries`, and their events can be delivered again at once.
     public static let releaseDeliveries = Method(
       path: "/carillon.v1.ConsumerService/ReleaseDeliveries", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReleaseDeliveriesRequest", response: "carillon.v1.ReleaseDeliveriesResponse", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:release", body: "*")],
-      since: 10, requestRules: MessageRules(347), responseRules: MessageRules(348))
+      since: 0, requestRules: MessageRules(347), responseRules: MessageRules(348))
     /// Postpones the deadlines of deliveries that the client is still processing.
     public static let extendDeliveries = Method(
       path: "/carillon.v1.ConsumerService/ExtendDeliveries", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ExtendDeliveriesRequest", response: "carillon.v1.ExtendDeliveriesResponse", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:extend", body: "*")],
-      since: 10, requestRules: MessageRules(349), responseRules: MessageRules(350))
+      since: 0, requestRules: MessageRules(349), responseRules: MessageRules(350))
     /// Lists a consumer's dead letters.
     public static let listDeadLetters = Method(
       path: "/carillon.v1.ConsumerService/ListDeadLetters", role: .viewer,
@@ -1066,13 +1066,13 @@ public enum Methods {
       path: "/carillon.v1.ConsumerService/RequeueDeadLetters", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RequeueDeadLettersRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}/deadLetters:requeue", body: "*")],
-      since: 9, requestRules: MessageRules(354), responseRules: MessageRules(91))
+      since: 0, requestRules: MessageRules(354), responseRules: MessageRules(91))
     /// Starts an operation that discards a consumer's dead letters.
     public static let discardDeadLetters = Method(
       path: "/carillon.v1.ConsumerService/DiscardDeadLetters", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DiscardDeadLettersRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}/deadLetters:discard", body: "*")],
-      since: 9, requestRules: MessageRules(355), responseRules: MessageRules(91))
+      since: 0, requestRules: MessageRules(355), responseRules: MessageRules(91))
 
     public static let all: [Method] = [createConsumer, getConsumer, listConsumers, updateConsumer, deleteConsumer, pauseConsumer, resumeConsumer, seekConsumer, fetch, consume, acknowledge, reject, releaseDeliveries, extendDeliveries, listDeadLetters, requeueDeadLetters, discardDeadLetters]
   }
@@ -1099,13 +1099,13 @@ public enum Methods {
       path: "/carillon.v1.HostService/DrainHost", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DrainHostRequest", response: "carillon.v1.Pause", routes: [HTTPRoute(.post, "/api/v1/hosts/{host}:drain", body: "*")],
-      since: 11, requestRules: MessageRules(368), responseRules: MessageRules(100))
+      since: 0, requestRules: MessageRules(368), responseRules: MessageRules(100))
     /// Ends a host's maintenance, if it has one.
     public static let resumeHost = Method(
       path: "/carillon.v1.HostService/ResumeHost", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResumeHostRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/hosts/{host}:resume", body: "*")],
-      since: 11, requestRules: MessageRules(369), responseRules: MessageRules(0))
+      since: 0, requestRules: MessageRules(369), responseRules: MessageRules(0))
     /// Returns what a maintenance of the host would disturb, and when it would disturb nothing. It considers
     /// only the jobs that the caller may see.
     public static let previewDrain = Method(
@@ -1119,21 +1119,21 @@ public enum Methods {
       path: "/carillon.v1.HostService/AddHost", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AddHostRequest", response: "carillon.v1.AddHostResponse", routes: [HTTPRoute(.post, "/api/v1/hosts", body: "*")],
-      since: 11, requestRules: MessageRules(363), responseRules: MessageRules(364))
+      since: 0, requestRules: MessageRules(363), responseRules: MessageRules(364))
     /// Gives a host to teams, shares it with all teams, or takes it away from them. The host need not have
     /// joined yet. Attempts that are running there continue.
     public static let assignHost = Method(
       path: "/carillon.v1.HostService/AssignHost", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AssignHostRequest", response: "carillon.v1.AssignHostResponse", routes: [HTTPRoute(.post, "/api/v1/hosts/{host}:assign", body: "*")],
-      since: 12, requestRules: MessageRules(359), responseRules: MessageRules(360))
+      since: 0, requestRules: MessageRules(359), responseRules: MessageRules(360))
     /// Removes a host that has no worker from the list, and from future runs on multiple hosts. The host
     /// is listed again if it returns. Removing a host that was added with AddHost requires the admin role.
     public static let forgetHost = Method(
       path: "/carillon.v1.HostService/ForgetHost", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ForgetHostRequest", response: "carillon.v1.ForgetHostResponse", routes: [HTTPRoute(.delete, "/api/v1/hosts/{host}", body: "")],
-      since: 10, requestRules: MessageRules(372), responseRules: MessageRules(373))
+      since: 0, requestRules: MessageRules(372), responseRules: MessageRules(373))
 
     public static let all: [Method] = [listHosts, getHost, drainHost, resumeHost, previewDrain, addHost, assignHost, forgetHost]
   }
@@ -1147,7 +1147,7 @@ public enum Methods {
       path: "/carillon.v1.JobService/CreateJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.post, "/api/v1/jobs", body: "job")],
-      since: 1, requestRules: MessageRules(383), responseRules: MessageRules(374))
+      since: 0, requestRules: MessageRules(383), responseRules: MessageRules(374))
     /// Returns a job.
     public static let getJob = Method(
       path: "/carillon.v1.JobService/GetJob", role: .viewer,
@@ -1178,7 +1178,7 @@ public enum Methods {
       path: "/carillon.v1.JobService/UpdateJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job.name}", body: "job"), HTTPRoute(.patch, "/api/v1/jobs/{job.name}", body: "job")],
-      since: 1, requestRules: MessageRules(394), responseRules: MessageRules(374))
+      since: 0, requestRules: MessageRules(394), responseRules: MessageRules(374))
     /// Renames a job. The job keeps its ID, schedules, versions and executions, and the steps that run it
     /// are changed to the new name. The old name becomes free. The call fails with FAILED_PRECONDITION if
     /// something that cannot follow the change depends on either name.
@@ -1186,40 +1186,40 @@ public enum Methods {
       path: "/carillon.v1.JobService/RenameJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RenameJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.post, "/api/v1/jobs/{job}:rename", body: "*")],
-      since: 11, requestRules: MessageRules(395), responseRules: MessageRules(374))
+      since: 0, requestRules: MessageRules(395), responseRules: MessageRules(374))
     /// Deletes a job and its schedules. Its finished executions remain until retention deletes them.
     /// The operators of the job's team may call it too, unless the job has an approval rule.
     public static let deleteJob = Method(
       path: "/carillon.v1.JobService/DeleteJob", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteJobRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/jobs/{job}", body: "")],
-      since: 1, requestRules: MessageRules(396), responseRules: MessageRules(0))
+      since: 0, requestRules: MessageRules(396), responseRules: MessageRules(0))
     /// Enables a job, so that its executions can start.
     public static let enableJob = Method(
       path: "/carillon.v1.JobService/EnableJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.EnableJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job}/enable", body: "*")],
-      since: 1, requestRules: MessageRules(397), responseRules: MessageRules(374))
+      since: 0, requestRules: MessageRules(397), responseRules: MessageRules(374))
     /// Disables a job. Its scheduled runs are skipped, its waiting executions keep waiting, and its
     /// running attempts continue.
     public static let disableJob = Method(
       path: "/carillon.v1.JobService/DisableJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DisableJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job}/disable", body: "*")],
-      since: 1, requestRules: MessageRules(398), responseRules: MessageRules(374))
+      since: 0, requestRules: MessageRules(398), responseRules: MessageRules(374))
     /// Runs a job now, and optionally waits for the result.
     public static let executeJob = Method(
       path: "/carillon.v1.JobService/ExecuteJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ExecuteJobRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.post, "/api/v1/jobs/{job}/execute", body: "*")],
-      since: 1, requestRules: MessageRules(399), responseRules: MessageRules(129))
+      since: 0, requestRules: MessageRules(399), responseRules: MessageRules(129))
     /// Creates, updates and deletes several jobs atomically. With `validate_only`, it returns the
     /// differences without applying them.
     public static let applyJobs = Method(
       path: "/carillon.v1.JobService/ApplyJobs", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ApplyJobsRequest", response: "carillon.v1.ApplyJobsResponse", routes: [HTTPRoute(.post, "/api/v1/jobs:apply", body: "*")],
-      since: 1, requestRules: MessageRules(400), responseRules: MessageRules(401))
+      since: 0, requestRules: MessageRules(400), responseRules: MessageRules(401))
     /// Lists the retained versions of a job, newest first, with who changed what.
     public static let listJobVersions = Method(
       path: "/carillon.v1.JobService/ListJobVersions", role: .viewer,
@@ -1237,7 +1237,7 @@ public enum Methods {
       path: "/carillon.v1.JobService/RollbackJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RollbackJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.post, "/api/v1/jobs/{job}:rollback", body: "*")],
-      since: 10, requestRules: MessageRules(380), responseRules: MessageRules(374))
+      since: 0, requestRules: MessageRules(380), responseRules: MessageRules(374))
 
     public static let all: [Method] = [createJob, getJob, listJobs, summarizeJobs, listJobDays, updateJob, renameJob, deleteJob, enableJob, disableJob, executeJob, applyJobs, listJobVersions, getJobVersion, rollbackJob]
   }
@@ -1257,7 +1257,7 @@ public enum Methods {
       path: "/carillon.v1.SettingsService/UpdateSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateSettingsRequest", response: "carillon.v1.Settings", routes: [HTTPRoute(.put, "/api/v1/settings", body: "settings")],
-      since: 1, requestRules: MessageRules(407), responseRules: MessageRules(403))
+      since: 0, requestRules: MessageRules(407), responseRules: MessageRules(403))
     /// Lists the current settings and up to 100 earlier versions.
     public static let listSettingsHistory = Method(
       path: "/carillon.v1.SettingsService/ListSettingsHistory", role: .viewer,
@@ -1319,7 +1319,7 @@ public enum Methods {
       path: "/carillon.v1.ModuleService/UploadBundle", role: .operator,
       isClientStreaming: true, isServerStreaming: false,
       request: "carillon.v1.UploadBundleRequest", response: "carillon.v1.UploadBundleResponse", routes: [HTTPRoute(.put, "/api/v1/bundles/{hash}", body: "data")],
-      since: 1, requestRules: MessageRules(423), responseRules: MessageRules(424))
+      since: 0, requestRules: MessageRules(423), responseRules: MessageRules(424))
     /// Returns the status of a bundle, including the offset from which an interrupted upload can resume.
     public static let getBundle = Method(
       path: "/carillon.v1.ModuleService/GetBundle", role: .anyone,
@@ -1338,7 +1338,7 @@ public enum Methods {
       path: "/carillon.v1.ModuleService/ApplyModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ApplyModuleRequest", response: "carillon.v1.ApplyModuleResponse", routes: [HTTPRoute(.post, "/api/v1/modules:apply", body: "*")],
-      since: 1, requestRules: MessageRules(434), responseRules: MessageRules(436))
+      since: 0, requestRules: MessageRules(434), responseRules: MessageRules(436))
     /// Returns a module.
     public static let getModule = Method(
       path: "/carillon.v1.ModuleService/GetModule", role: .viewer,
@@ -1356,32 +1356,32 @@ public enum Methods {
       path: "/carillon.v1.ModuleService/EnableModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.EnableModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.post, "/api/v1/modules/{module}:enable", body: "*")],
-      since: 1, requestRules: MessageRules(441), responseRules: MessageRules(428))
+      since: 0, requestRules: MessageRules(441), responseRules: MessageRules(428))
     /// Disables a module. Running executions finish, and waiting ones stay until the module is enabled.
     public static let disableModule = Method(
       path: "/carillon.v1.ModuleService/DisableModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DisableModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.post, "/api/v1/modules/{module}:disable", body: "*")],
-      since: 1, requestRules: MessageRules(442), responseRules: MessageRules(428))
+      since: 0, requestRules: MessageRules(442), responseRules: MessageRules(428))
     /// Applies the manifest and the bundle of an earlier version again.
     public static let rollbackModule = Method(
       path: "/carillon.v1.ModuleService/RollbackModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RollbackModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.post, "/api/v1/modules/{module}:rollback", body: "*")],
-      since: 3, requestRules: MessageRules(443), responseRules: MessageRules(428))
+      since: 0, requestRules: MessageRules(443), responseRules: MessageRules(428))
     /// Deletes a disabled module and its jobs. Waiting executions are cancelled, and running ones finish.
     /// The operators of the module's team may call it too, unless one of its jobs has an approval rule.
     public static let deleteModule = Method(
       path: "/carillon.v1.ModuleService/DeleteModule", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteModuleRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/modules/{module}", body: "")],
-      since: 1, requestRules: MessageRules(444), responseRules: MessageRules(0))
+      since: 0, requestRules: MessageRules(444), responseRules: MessageRules(0))
     /// Publishes the event of one of a module's routes, with the request body as its payload.
     public static let callHook = Method(
       path: "/carillon.v1.ModuleService/CallHook", role: .publisher,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CallHookRequest", response: "carillon.v1.PublishEventsResponse", routes: [HTTPRoute(.post, "/api/v1/modules/{module}/hooks/{route}", body: "payload")],
-      since: 9, requestRules: MessageRules(448), responseRules: MessageRules(298))
+      since: 0, requestRules: MessageRules(448), responseRules: MessageRules(298))
     /// Checks a manifest and lists its problems, without changing anything.
     public static let validateManifest = Method(
       path: "/carillon.v1.ModuleService/ValidateManifest", role: .viewer,
@@ -1408,13 +1408,13 @@ public enum Methods {
       path: "/carillon.v1.NoticeService/UpdateNoticeSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateNoticeSettingsRequest", response: "carillon.v1.NoticeSettings", routes: [HTTPRoute(.put, "/api/v1/noticeSettings", body: "settings")],
-      since: 9, requestRules: MessageRules(454), responseRules: MessageRules(449))
+      since: 0, requestRules: MessageRules(454), responseRules: MessageRules(449))
     /// Creates a notification channel.
     public static let createNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/CreateNoticeChannel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateNoticeChannelRequest", response: "carillon.v1.NoticeChannel", routes: [HTTPRoute(.post, "/api/v1/noticeChannels", body: "channel")],
-      since: 9, requestRules: MessageRules(455), responseRules: MessageRules(450))
+      since: 0, requestRules: MessageRules(455), responseRules: MessageRules(450))
     /// Returns a notification channel.
     public static let getNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/GetNoticeChannel", role: .viewer,
@@ -1432,14 +1432,14 @@ public enum Methods {
       path: "/carillon.v1.NoticeService/UpdateNoticeChannel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateNoticeChannelRequest", response: "carillon.v1.NoticeChannel", routes: [HTTPRoute(.put, "/api/v1/noticeChannels/{channel.name}", body: "channel")],
-      since: 9, requestRules: MessageRules(459), responseRules: MessageRules(450))
+      since: 0, requestRules: MessageRules(459), responseRules: MessageRules(450))
     /// Deletes a notification channel. Its undelivered notifications wait until a channel of that name is
     /// created or DiscardNotices is called. So do the later notifications of jobs that still name it.
     public static let deleteNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/DeleteNoticeChannel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteNoticeChannelRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/noticeChannels/{channel}", body: "")],
-      since: 9, requestRules: MessageRules(460), responseRules: MessageRules(0))
+      since: 0, requestRules: MessageRules(460), responseRules: MessageRules(0))
     /// Lists all undelivered notifications and the last 2,000 others, newest first.
     public static let listNotices = Method(
       path: "/carillon.v1.NoticeService/ListNotices", role: .viewer,
@@ -1451,7 +1451,7 @@ public enum Methods {
       path: "/carillon.v1.NoticeService/DiscardNotices", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DiscardNoticesRequest", response: "carillon.v1.DiscardNoticesResponse", routes: [HTTPRoute(.post, "/api/v1/notices:discard", body: "*")],
-      since: 9, requestRules: MessageRules(463), responseRules: MessageRules(464))
+      since: 0, requestRules: MessageRules(463), responseRules: MessageRules(464))
     /// Sends one test notification from the leader, and returns when the receiver has accepted it. If the
     /// delivery fails, the call fails with FAILED_PRECONDITION and the reason. Nothing is stored or
     /// retried.
@@ -1473,7 +1473,7 @@ public enum Methods {
       path: "/carillon.v1.NoticeService/AcknowledgeIncident", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AcknowledgeIncidentRequest", response: "carillon.v1.Incident", routes: [HTTPRoute(.post, "/api/v1/incidents:acknowledge", body: "*")],
-      since: 11, requestRules: MessageRules(471), responseRules: MessageRules(467))
+      since: 0, requestRules: MessageRules(471), responseRules: MessageRules(467))
     /// Suppresses the alerts about a job or a host until a given time, replacing any silence that it
     /// already has. Problems that remain when the silence ends are reported then. Silencing a host
     /// requires the role everywhere.
@@ -1481,7 +1481,7 @@ public enum Methods {
       path: "/carillon.v1.NoticeService/CreateSilence", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateSilenceRequest", response: "carillon.v1.Silence", routes: [HTTPRoute(.post, "/api/v1/silences", body: "silence")],
-      since: 11, requestRules: MessageRules(472), responseRules: MessageRules(468))
+      since: 0, requestRules: MessageRules(472), responseRules: MessageRules(468))
     /// Lists the silences that have not ended, newest first.
     public static let listSilences = Method(
       path: "/carillon.v1.NoticeService/ListSilences", role: .viewer,
@@ -1493,7 +1493,7 @@ public enum Methods {
       path: "/carillon.v1.NoticeService/DeleteSilence", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteSilenceRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/silences/{silence}", body: "")],
-      since: 11, requestRules: MessageRules(475), responseRules: MessageRules(0))
+      since: 0, requestRules: MessageRules(475), responseRules: MessageRules(0))
 
     public static let all: [Method] = [getNoticeSettings, updateNoticeSettings, createNoticeChannel, getNoticeChannel, listNoticeChannels, updateNoticeChannel, deleteNoticeChannel, listNotices, discardNotices, testNotice, listIncidents, acknowledgeIncident, createSilence, listSilences, deleteSilence]
   }
@@ -1507,7 +1507,7 @@ public enum Methods {
       path: "/carillon.v1.SecretService/CreateSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.post, "/api/v1/secrets", body: "secret")],
-      since: 9, requestRules: MessageRules(477), responseRules: MessageRules(476))
+      since: 0, requestRules: MessageRules(477), responseRules: MessageRules(476))
     /// Returns a secret, without its value.
     public static let getSecret = Method(
       path: "/carillon.v1.SecretService/GetSecret", role: .admin,
@@ -1525,13 +1525,13 @@ public enum Methods {
       path: "/carillon.v1.SecretService/UpdateSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.put, "/api/v1/secrets/{secret.name=**}", body: "secret"), HTTPRoute(.patch, "/api/v1/secrets/{secret.name=**}", body: "secret")],
-      since: 9, requestRules: MessageRules(481), responseRules: MessageRules(476))
+      since: 0, requestRules: MessageRules(481), responseRules: MessageRules(476))
     /// Deletes a secret. The response warns if the secret is still in use.
     public static let deleteSecret = Method(
       path: "/carillon.v1.SecretService/DeleteSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteSecretRequest", response: "carillon.v1.DeleteSecretResponse", routes: [HTTPRoute(.delete, "/api/v1/secrets/{secret=**}", body: "")],
-      since: 9, requestRules: MessageRules(482), responseRules: MessageRules(483))
+      since: 0, requestRules: MessageRules(482), responseRules: MessageRules(483))
     /// Returns the encryption keys that the secrets need, and the keys that each node has in its key file.
     public static let getSecretKeys = Method(
       path: "/carillon.v1.SecretService/GetSecretKeys", role: .admin,
@@ -1543,14 +1543,14 @@ public enum Methods {
       path: "/carillon.v1.SecretService/RotateSecretKey", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RotateSecretKeyRequest", response: "carillon.v1.RotateSecretKeyResponse", routes: [HTTPRoute(.post, "/api/v1/secretKeys:rotate", body: "*")],
-      since: 9, requestRules: MessageRules(488), responseRules: MessageRules(489))
+      since: 0, requestRules: MessageRules(488), responseRules: MessageRules(489))
     /// Returns the secret values for a lease that the caller holds. Every call is audited, so idempotency
     /// keys are ignored.
     public static let resolveSecrets = Method(
       path: "/carillon.v1.SecretService/ResolveSecrets", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResolveSecretsRequest", response: "carillon.v1.ResolveSecretsResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:resolveSecrets", body: "*")],
-      since: 9, requestRules: MessageRules(490), responseRules: MessageRules(491))
+      since: 0, requestRules: MessageRules(490), responseRules: MessageRules(491))
 
     public static let all: [Method] = [createSecret, getSecret, listSecrets, updateSecret, deleteSecret, getSecretKeys, rotateSecretKey, resolveSecrets]
   }

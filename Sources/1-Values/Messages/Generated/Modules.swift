@@ -1,6 +1,6 @@
 // Made by tools/generate from proto/carillon/v1/modules.proto; do not edit.
 // swift-format-ignore-file
-internal import CMessages
+internal import CWireMessages
 internal import CProtobufC
 public import Units
 
@@ -755,16 +755,6 @@ extension Bundle: @unsafe ProtobufCBacked {
       unsafe c.pointee.create_time = Writing.instant(createTime)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("hash", hash)
-    writer.field("size", size)
-    writer.field("received", received)
-    writer.field("complete", complete)
-    writer.field("createTime", createTime)
-    writer.endObject()
-  }
 }
 
 extension UploadBundleRequest: @unsafe ProtobufCBacked {
@@ -808,16 +798,6 @@ extension UploadBundleRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.crc32c = crc32c
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("hash", hash)
-    writer.field("size", size)
-    writer.field("offset", offset)
-    writer.field("data", data)
-    writer.field("crc32c", crc32c)
-    writer.endObject()
-  }
 }
 
 extension UploadBundleResponse: @unsafe ProtobufCBacked {
@@ -853,12 +833,6 @@ extension UploadBundleResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.bundle = Writing.message(bundle)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("bundle", bundle)
-    writer.endObject()
-  }
 }
 
 extension GetBundleRequest: @unsafe ProtobufCBacked {
@@ -891,12 +865,6 @@ extension GetBundleRequest: @unsafe ProtobufCBacked {
     if !hash.isEmpty {
       unsafe c.pointee.hash = Writing.bytes(hash)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("hash", hash)
-    writer.endObject()
   }
 }
 
@@ -932,13 +900,6 @@ extension DownloadBundleRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.hash = Writing.bytes(hash)
     }
     unsafe c.pointee.offset = offset
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("hash", hash)
-    writer.field("offset", offset)
-    writer.endObject()
   }
 }
 
@@ -978,15 +939,6 @@ extension DownloadBundleResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.data = Writing.bytes(data)
     }
     unsafe c.pointee.crc32c = crc32c
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("size", size)
-    writer.field("offset", offset)
-    writer.field("data", data)
-    writer.field("crc32c", crc32c)
-    writer.endObject()
   }
 }
 
@@ -1105,29 +1057,6 @@ extension Module: @unsafe ProtobufCBacked {
       unsafe c.pointee.changes = Writing.messages(changes)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("id", id)
-    writer.field("version", version)
-    writer.field("state", state)
-    writer.field("moduleVersion", moduleVersion)
-    writer.field("bundle", bundle)
-    writer.field("manifest", json: manifest, contentType: "")
-    writer.field("description", description)
-    writer.field("handlers", handlers)
-    writer.field("listeners", listeners)
-    writer.field("emitters", emitters)
-    writer.field("routes", routes)
-    writer.field("createTime", createTime)
-    writer.field("updateTime", updateTime)
-    writer.field("creator", creator)
-    writer.field("history", history)
-    writer.field("disabled", disabled)
-    writer.field("changes", changes)
-    writer.endObject()
-  }
 }
 
 extension Module.Handler: @unsafe ProtobufCBacked {
@@ -1184,17 +1113,6 @@ extension Module.Handler: @unsafe ProtobufCBacked {
       unsafe c.pointee.job = Writing.bytes(job)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("path", path)
-    writer.field("schedule", schedule)
-    writer.field("timeout", timeout)
-    if let retries { writer.present("retries", retries) }
-    writer.field("job", job)
-    writer.endObject()
-  }
 }
 
 extension Module.Listener: @unsafe ProtobufCBacked {
@@ -1244,17 +1162,6 @@ extension Module.Listener: @unsafe ProtobufCBacked {
       unsafe c.pointee.job = Writing.bytes(job)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("event", event)
-    writer.field("handler", handler)
-    writer.field("predicate", predicate)
-    writer.field("coalesce", coalesce)
-    writer.field("reenter", reenter)
-    writer.field("job", job)
-    writer.endObject()
-  }
 }
 
 extension Module.Emitter: @unsafe ProtobufCBacked {
@@ -1295,14 +1202,6 @@ extension Module.Emitter: @unsafe ProtobufCBacked {
     if !schema.isEmpty {
       unsafe c.pointee.schema = Writing.bytes(schema)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("event", event)
-    writer.field("description", description)
-    writer.field("schema", json: schema, contentType: "")
-    writer.endObject()
   }
 }
 
@@ -1383,23 +1282,6 @@ extension Module.Route: @unsafe ProtobufCBacked {
       unsafe c.pointee.headers = Writing.all(headers)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("route", route)
-    writer.field("event", event)
-    writer.field("role", role)
-    writer.field("description", description)
-    writer.field("keyPointer", keyPointer)
-    writer.field("dedupPointers", dedupPointers)
-    writer.field("dedupWindow", dedupWindow)
-    writer.field("secret", secret)
-    writer.field("signatureHeader", signatureHeader)
-    writer.field("signatureScheme", signatureScheme)
-    writer.field("timestampHeader", timestampHeader)
-    writer.field("headers", headers)
-    writer.endObject()
-  }
 }
 
 extension Module.Version: @unsafe ProtobufCBacked {
@@ -1444,15 +1326,6 @@ extension Module.Version: @unsafe ProtobufCBacked {
     if !author.isEmpty {
       unsafe c.pointee.author = Writing.bytes(author)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("version", version)
-    writer.field("bundle", bundle)
-    writer.field("applyTime", applyTime)
-    writer.field("author", author)
-    writer.endObject()
   }
 }
 
@@ -1507,18 +1380,6 @@ extension ApplyModuleRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.functions = Writing.message(functions)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("manifest", json: manifest, contentType: "")
-    writer.field("bundle", bundle)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("validateOnly", validateOnly)
-    writer.field("enable", enable)
-    writer.field("name", name)
-    writer.field("functions", functions)
-    writer.endObject()
-  }
 }
 
 extension BundleFunctions: @unsafe ProtobufCBacked {
@@ -1554,12 +1415,6 @@ extension BundleFunctions: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_scripts = scripts.count
       unsafe c.pointee.scripts = Writing.all(scripts)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("scripts", scripts)
-    writer.endObject()
   }
 }
 
@@ -1616,15 +1471,6 @@ extension ApplyModuleResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_warning_details = warningDetails.count
       unsafe c.pointee.warning_details = Writing.messages(warningDetails)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("module", module)
-    writer.field("changes", changes)
-    writer.field("warnings", warnings)
-    writer.field("warningDetails", warningDetails)
-    writer.endObject()
   }
 }
 
@@ -1691,19 +1537,6 @@ extension ApplyModuleResponse.Change: @unsafe ProtobufCBacked {
     unsafe c.pointee.waiting = waiting
     unsafe c.pointee.running = running
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("kind", kind)
-    writer.field("name", name)
-    writer.field("change", change)
-    writer.field("changedFields", changedFields)
-    writer.field("keptFields", keptFields)
-    writer.field("disabled", disabled)
-    writer.field("waiting", waiting)
-    writer.field("running", running)
-    writer.endObject()
-  }
 }
 
 extension GetModuleRequest: @unsafe ProtobufCBacked {
@@ -1736,12 +1569,6 @@ extension GetModuleRequest: @unsafe ProtobufCBacked {
     if !module.isEmpty {
       unsafe c.pointee.module = Writing.bytes(module)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("module", module)
-    writer.endObject()
   }
 }
 
@@ -1785,15 +1612,6 @@ extension ListModulesRequest: @unsafe ProtobufCBacked {
     if !orderBy.isEmpty {
       unsafe c.pointee.order_by = Writing.bytes(orderBy)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.field("filter", filter)
-    writer.field("orderBy", orderBy)
-    writer.endObject()
   }
 }
 
@@ -1842,14 +1660,6 @@ extension ListModulesResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.counts = Writing.messages(counts)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("modules", modules)
-    writer.field("nextPageToken", nextPageToken)
-    writer.field("counts", counts)
-    writer.endObject()
-  }
 }
 
 extension EnableModuleRequest: @unsafe ProtobufCBacked {
@@ -1884,13 +1694,6 @@ extension EnableModuleRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.module = Writing.bytes(module)
     }
     unsafe c.pointee.expected_version = expectedVersion
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("module", module)
-    writer.field("expectedVersion", expectedVersion)
-    writer.endObject()
   }
 }
 
@@ -1933,15 +1736,6 @@ extension DisableModuleRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.permanent = permanent ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("module", module)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("note", note)
-    writer.field("permanent", permanent)
-    writer.endObject()
-  }
 }
 
 extension RollbackModuleRequest: @unsafe ProtobufCBacked {
@@ -1983,15 +1777,6 @@ extension RollbackModuleRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("module", module)
-    writer.field("moduleVersion", moduleVersion)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension DeleteModuleRequest: @unsafe ProtobufCBacked {
@@ -2029,14 +1814,6 @@ extension DeleteModuleRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("module", module)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension ValidateManifestRequest: @unsafe ProtobufCBacked {
@@ -2073,13 +1850,6 @@ extension ValidateManifestRequest: @unsafe ProtobufCBacked {
     if !name.isEmpty {
       unsafe c.pointee.name = Writing.bytes(name)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("manifest", json: manifest, contentType: "")
-    writer.field("name", name)
-    writer.endObject()
   }
 }
 
@@ -2122,13 +1892,6 @@ extension ValidateManifestResponse: @unsafe ProtobufCBacked {
     if let module {
       unsafe c.pointee.module = Writing.message(module)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("problems", problems)
-    writer.field("module", module)
-    writer.endObject()
   }
 }
 
@@ -2176,17 +1939,6 @@ extension ValidateManifestResponse.Problem: @unsafe ProtobufCBacked {
       unsafe c.pointee.message = Writing.bytes(message)
     }
     unsafe c.pointee.warning = warning ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("path", path)
-    writer.field("line", line)
-    writer.field("column", column)
-    writer.field("reason", reason)
-    writer.field("message", message)
-    writer.field("warning", warning)
-    writer.endObject()
   }
 }
 
@@ -2245,16 +1997,5 @@ extension CallHookRequest: @unsafe ProtobufCBacked {
       }
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("module", module)
-    writer.field("route", route)
-    writer.field("payload", json: payload, contentType: "")
-    writer.field("key", key)
-    writer.field("headers", labels: headers)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
   }
 }

@@ -1,6 +1,6 @@
 // Made by tools/generate from proto/carillon/v1/notices.proto; do not edit.
 // swift-format-ignore-file
-internal import CMessages
+internal import CWireMessages
 internal import CProtobufC
 public import Units
 
@@ -970,35 +970,6 @@ extension NoticeSettings: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.no_operators = noOperators ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("version", version)
-    writer.field("smtpUrl", smtpUrl)
-    writer.field("sender", sender)
-    writer.field("smtpUser", smtpUser)
-    writer.field("smtpPasswordSecret", smtpPasswordSecret)
-    writer.field("allowedHosts", allowedHosts)
-    writer.field("consoleUrl", consoleUrl)
-    writer.field("digestWindow", digestWindow)
-    writer.field("allowPlaintext", allowPlaintext)
-    writer.field("trustedCertificates", trustedCertificates)
-    writer.field("proxy", proxy)
-    writer.field("timeout", timeout)
-    writer.field("mailDomain", mailDomain)
-    writer.field("heartbeatUrl", heartbeatUrl)
-    writer.field("heartbeatUrlSecret", heartbeatUrlSecret)
-    writer.field("heartbeatInterval", heartbeatInterval)
-    writer.field("deletedChannels", deletedChannels)
-    writer.field("heartbeatSuccessTime", heartbeatSuccessTime)
-    writer.field("heartbeatError", heartbeatError)
-    writer.field("heartbeatWithheldReason", heartbeatWithheldReason)
-    writer.field("operators", operators)
-    writer.field("weeklySummary", weeklySummary)
-    writer.field("summaryTime", summaryTime)
-    writer.field("noOperators", noOperators)
-    writer.endObject()
-  }
 }
 
 extension NoticeChannel: @unsafe ProtobufCBacked {
@@ -1132,32 +1103,6 @@ extension NoticeChannel: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_warnings = warnings.count
       unsafe c.pointee.warnings = Writing.all(warnings)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("id", id)
-    writer.field("version", version)
-    writer.field("description", description)
-    writer.field("addresses", addresses)
-    writer.field("url", url)
-    writer.field("urlSecret", urlSecret)
-    writer.field("format", format)
-    writer.field("signingSecret", signingSecret)
-    writer.field("allJobs", allJobs)
-    writer.field("modules", modules)
-    writer.field("on", on)
-    writer.field("headers", labels: headers)
-    writer.field("headerSecrets", labels: headerSecrets)
-    writer.field("bodyTemplate", bodyTemplate)
-    writer.field("separate", separate)
-    writer.field("usedBy", usedBy)
-    writer.field("createTime", createTime)
-    writer.field("updateTime", updateTime)
-    writer.field("creator", creator)
-    writer.field("warnings", warnings)
-    writer.endObject()
   }
 }
 
@@ -1294,40 +1239,6 @@ extension JobNotice: @unsafe ProtobufCBacked {
       unsafe c.pointee.summary = Writing.bytes(summary)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("id", id)
-    writer.field("kind", kind)
-    writer.field("job", job)
-    writer.field("module", module)
-    writer.field("time", time)
-    writer.field("count", count)
-    writer.field("firstTime", firstTime)
-    writer.field("execution", execution)
-    writer.field("attempt", attempt)
-    writer.field("host", host)
-    writer.field("reason", reason)
-    writer.field("error", error)
-    writer.field("exitCode", exitCode)
-    writer.field("limit", limit)
-    writer.field("lastSuccessTime", lastSuccessTime)
-    writer.field("health", health)
-    writer.field("reminder", reminder)
-    writer.field("recipient", recipient)
-    writer.field("state", state)
-    writer.field("messageId", messageId)
-    writer.field("tries", tries)
-    writer.field("lastError", lastError)
-    writer.field("nextTryTime", nextTryTime)
-    writer.field("endTime", endTime)
-    writer.field("jobId", jobId)
-    writer.field("shortened", shortened)
-    writer.field("changes", changes)
-    writer.field("incident", incident)
-    writer.field("summary", summary)
-    writer.endObject()
-  }
 }
 
 extension NoticeIncident: @unsafe ProtobufCBacked {
@@ -1402,24 +1313,6 @@ extension NoticeIncident: @unsafe ProtobufCBacked {
       unsafe c.pointee.cluster = Writing.bytes(cluster)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("id", id)
-    writer.field("startTime", startTime)
-    writer.field("jobCount", jobCount)
-    writer.field("flapping", flapping)
-    writer.field("finding", finding)
-    writer.field("nextStep", nextStep)
-    writer.field("severe", severe)
-    writer.field("afterSilence", afterSilence)
-    writer.field("pausedSchedule", pausedSchedule)
-    writer.field("newOutput", newOutput)
-    writer.field("endedAcknowledgement", endedAcknowledgement)
-    writer.field("threatenedJobs", threatenedJobs)
-    writer.field("cluster", cluster)
-    writer.endObject()
-  }
 }
 
 extension GetNoticeSettingsRequest: @unsafe ProtobufCBacked {
@@ -1448,11 +1341,6 @@ extension GetNoticeSettingsRequest: @unsafe ProtobufCBacked {
   @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__get_notice_settings_request__init(c)
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.endObject()
   }
 }
 
@@ -1497,15 +1385,6 @@ extension UpdateNoticeSettingsRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("settings", settings)
-    writer.field("updateMask", mask: updateMask)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension CreateNoticeChannelRequest: @unsafe ProtobufCBacked {
@@ -1543,13 +1422,6 @@ extension CreateNoticeChannelRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("channel", channel)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension GetNoticeChannelRequest: @unsafe ProtobufCBacked {
@@ -1582,12 +1454,6 @@ extension GetNoticeChannelRequest: @unsafe ProtobufCBacked {
     if !channel.isEmpty {
       unsafe c.pointee.channel = Writing.bytes(channel)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("channel", channel)
-    writer.endObject()
   }
 }
 
@@ -1623,13 +1489,6 @@ extension ListNoticeChannelsRequest: @unsafe ProtobufCBacked {
     if !pageToken.isEmpty {
       unsafe c.pointee.page_token = Writing.bytes(pageToken)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.endObject()
   }
 }
 
@@ -1670,13 +1529,6 @@ extension ListNoticeChannelsResponse: @unsafe ProtobufCBacked {
     if !nextPageToken.isEmpty {
       unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("channels", channels)
-    writer.field("nextPageToken", nextPageToken)
-    writer.endObject()
   }
 }
 
@@ -1721,15 +1573,6 @@ extension UpdateNoticeChannelRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("channel", channel)
-    writer.field("updateMask", mask: updateMask)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension DeleteNoticeChannelRequest: @unsafe ProtobufCBacked {
@@ -1766,14 +1609,6 @@ extension DeleteNoticeChannelRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("channel", channel)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
   }
 }
 
@@ -1820,16 +1655,6 @@ extension ListNoticesRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.undelivered = undelivered ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.field("job", job)
-    writer.field("recipient", recipient)
-    writer.field("undelivered", undelivered)
-    writer.endObject()
-  }
 }
 
 extension ListNoticesResponse: @unsafe ProtobufCBacked {
@@ -1870,13 +1695,6 @@ extension ListNoticesResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("notices", notices)
-    writer.field("nextPageToken", nextPageToken)
-    writer.endObject()
-  }
 }
 
 extension DiscardNoticesRequest: @unsafe ProtobufCBacked {
@@ -1912,13 +1730,6 @@ extension DiscardNoticesRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.rejected_only = rejectedOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("recipient", recipient)
-    writer.field("rejectedOnly", rejectedOnly)
-    writer.endObject()
-  }
 }
 
 extension DiscardNoticesResponse: @unsafe ProtobufCBacked {
@@ -1949,12 +1760,6 @@ extension DiscardNoticesResponse: @unsafe ProtobufCBacked {
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__discard_notices_response__init(c)
     unsafe c.pointee.discarded = discarded
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("discarded", discarded)
-    writer.endObject()
   }
 }
 
@@ -1989,12 +1794,6 @@ extension TestNoticeRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.recipient = Writing.bytes(recipient)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("recipient", recipient)
-    writer.endObject()
-  }
 }
 
 extension TestNoticeResponse: @unsafe ProtobufCBacked {
@@ -2027,12 +1826,6 @@ extension TestNoticeResponse: @unsafe ProtobufCBacked {
     if !messageId.isEmpty {
       unsafe c.pointee.message_id = Writing.bytes(messageId)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("messageId", messageId)
-    writer.endObject()
   }
 }
 
@@ -2116,24 +1909,6 @@ extension Incident: @unsafe ProtobufCBacked {
       unsafe c.pointee.silence_end_time = Writing.instant(silenceEndTime)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("id", id)
-    writer.field("job", job)
-    writer.field("host", host)
-    writer.field("check", check)
-    writer.field("summary", summary)
-    writer.field("nextStep", nextStep)
-    writer.field("jobs", jobs)
-    writer.field("jobCount", jobCount)
-    writer.field("startTime", startTime)
-    writer.field("acknowledgeTime", acknowledgeTime)
-    writer.field("acknowledgedBy", acknowledgedBy)
-    writer.field("note", note)
-    writer.field("silenceEndTime", silenceEndTime)
-    writer.endObject()
-  }
 }
 
 extension Silence: @unsafe ProtobufCBacked {
@@ -2191,18 +1966,6 @@ extension Silence: @unsafe ProtobufCBacked {
       unsafe c.pointee.creator = Writing.bytes(creator)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("id", id)
-    writer.field("job", job)
-    writer.field("host", host)
-    writer.field("untilTime", untilTime)
-    writer.field("note", note)
-    writer.field("createTime", createTime)
-    writer.field("creator", creator)
-    writer.endObject()
-  }
 }
 
 extension ListIncidentsRequest: @unsafe ProtobufCBacked {
@@ -2246,15 +2009,6 @@ extension ListIncidentsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.host = Writing.bytes(host)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.field("job", job)
-    writer.field("host", host)
-    writer.endObject()
-  }
 }
 
 extension ListIncidentsResponse: @unsafe ProtobufCBacked {
@@ -2295,13 +2049,6 @@ extension ListIncidentsResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("incidents", incidents)
-    writer.field("nextPageToken", nextPageToken)
-    writer.endObject()
-  }
 }
 
 extension AcknowledgeIncidentRequest: @unsafe ProtobufCBacked {
@@ -2341,14 +2088,6 @@ extension AcknowledgeIncidentRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.undo = undo ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("incident", incident)
-    writer.field("note", note)
-    writer.field("undo", undo)
-    writer.endObject()
-  }
 }
 
 extension CreateSilenceRequest: @unsafe ProtobufCBacked {
@@ -2385,13 +2124,6 @@ extension CreateSilenceRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.silence = Writing.message(silence)
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("silence", silence)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
   }
 }
 
@@ -2436,15 +2168,6 @@ extension ListSilencesRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.host = Writing.bytes(host)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.field("job", job)
-    writer.field("host", host)
-    writer.endObject()
-  }
 }
 
 extension ListSilencesResponse: @unsafe ProtobufCBacked {
@@ -2485,13 +2208,6 @@ extension ListSilencesResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("silences", silences)
-    writer.field("nextPageToken", nextPageToken)
-    writer.endObject()
-  }
 }
 
 extension DeleteSilenceRequest: @unsafe ProtobufCBacked {
@@ -2524,11 +2240,5 @@ extension DeleteSilenceRequest: @unsafe ProtobufCBacked {
     if !silence.isEmpty {
       unsafe c.pointee.silence = Writing.bytes(silence)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("silence", silence)
-    writer.endObject()
   }
 }

@@ -1,6 +1,6 @@
 // Made by tools/generate from proto/carillon/v1/operations.proto; do not edit.
 // swift-format-ignore-file
-internal import CMessages
+internal import CWireMessages
 internal import CProtobufC
 public import Units
 
@@ -439,37 +439,6 @@ extension Operation: @unsafe ProtobufCBacked {
       unsafe c.pointee.remaining_range = Writing.message(remainingRange)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("id", id)
-    writer.field("kind", kind)
-    writer.field("state", state)
-    writer.field("total", total)
-    writer.field("done", done)
-    writer.field("failed", failed)
-    writer.field("skipped", skipped)
-    writer.field("description", description)
-    writer.field("error", error)
-    writer.field("itemErrors", itemErrors)
-    writer.field("version", version)
-    writer.field("createTime", createTime)
-    writer.field("updateTime", updateTime)
-    writer.field("creator", creator)
-    writer.field("endTime", endTime)
-    writer.field("estimate", estimate)
-    writer.field("selection", selection)
-    writer.field("subject", subject)
-    writer.field("counting", counting)
-    writer.field("cancelledBy", cancelledBy)
-    writer.field("range", range)
-    writer.field("priority", priority)
-    writer.field("warnings", warnings)
-    writer.field("liveRuns", liveRuns)
-    writer.field("failedRuns", failedRuns)
-    writer.field("remainingRange", remainingRange)
-    writer.endObject()
-  }
 }
 
 extension Operation.FailedRun: @unsafe ProtobufCBacked {
@@ -515,15 +484,6 @@ extension Operation.FailedRun: @unsafe ProtobufCBacked {
       unsafe c.pointee.completed_as = Writing.bytes(completedAs)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("dueTime", dueTime)
-    writer.field("execution", execution)
-    writer.field("state", state)
-    writer.field("completedAs", completedAs)
-    writer.endObject()
-  }
 }
 
 extension GetOperationRequest: @unsafe ProtobufCBacked {
@@ -556,12 +516,6 @@ extension GetOperationRequest: @unsafe ProtobufCBacked {
     if !operation.isEmpty {
       unsafe c.pointee.operation = Writing.bytes(operation)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("operation", operation)
-    writer.endObject()
   }
 }
 
@@ -605,15 +559,6 @@ extension ListOperationsRequest: @unsafe ProtobufCBacked {
     if !orderBy.isEmpty {
       unsafe c.pointee.order_by = Writing.bytes(orderBy)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.field("filter", filter)
-    writer.field("orderBy", orderBy)
-    writer.endObject()
   }
 }
 
@@ -668,15 +613,6 @@ extension ListOperationsResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.note = Writing.message(note)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("operations", operations)
-    writer.field("nextPageToken", nextPageToken)
-    writer.field("counts", counts)
-    writer.field("note", note)
-    writer.endObject()
-  }
 }
 
 extension CancelOperationRequest: @unsafe ProtobufCBacked {
@@ -710,12 +646,6 @@ extension CancelOperationRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.operation = Writing.bytes(operation)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("operation", operation)
-    writer.endObject()
-  }
 }
 
 extension WaitOperationRequest: @unsafe ProtobufCBacked {
@@ -748,11 +678,5 @@ extension WaitOperationRequest: @unsafe ProtobufCBacked {
     if !operation.isEmpty {
       unsafe c.pointee.operation = Writing.bytes(operation)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("operation", operation)
-    writer.endObject()
   }
 }

@@ -1,6 +1,6 @@
 // Made by tools/generate from proto/carillon/v1/options.proto; do not edit.
 // swift-format-ignore-file
-internal import CMessages
+internal import CWireMessages
 internal import CProtobufC
 public import Units
 
@@ -126,10 +126,5 @@ extension Access: @unsafe ProtobufCBacked {
   @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__access__init(c)
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.endObject()
   }
 }

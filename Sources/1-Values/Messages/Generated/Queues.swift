@@ -1,6 +1,6 @@
 // Made by tools/generate from proto/carillon/v1/queues.proto; do not edit.
 // swift-format-ignore-file
-internal import CMessages
+internal import CWireMessages
 internal import CProtobufC
 public import Units
 
@@ -755,33 +755,6 @@ extension Queue: @unsafe ProtobufCBacked {
       unsafe c.pointee.next_window = Writing.message(nextWindow)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("version", version)
-    writer.field("description", description)
-    writer.field("concurrency", concurrency)
-    writer.field("rate", rate)
-    writer.field("pause", pause)
-    writer.field("weights", weights)
-    writer.field("windows", windows)
-    writer.field("depthLimit", depthLimit)
-    writer.field("depthLimitPerKey", depthLimitPerKey)
-    writer.field("concurrencyPerKey", concurrencyPerKey)
-    writer.field("createTime", createTime)
-    writer.field("updateTime", updateTime)
-    writer.field("labels", labels: labels)
-    writer.field("pending", pending)
-    writer.field("running", running)
-    writer.field("delayed", delayed)
-    writer.field("blocked", blocked)
-    writer.field("depths", depths)
-    writer.field("oldestPendingTime", oldestPendingTime)
-    writer.field("workers", workers)
-    writer.field("nextWindow", nextWindow)
-    writer.endObject()
-  }
 }
 
 extension Queue.FairnessWeight: @unsafe ProtobufCBacked {
@@ -816,13 +789,6 @@ extension Queue.FairnessWeight: @unsafe ProtobufCBacked {
       unsafe c.pointee.key = Writing.bytes(key)
     }
     unsafe c.pointee.weight = weight
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("key", key)
-    writer.field("weight", weight)
-    writer.endObject()
   }
 }
 
@@ -863,14 +829,6 @@ extension Queue.Depth: @unsafe ProtobufCBacked {
       unsafe c.pointee.oldest_time = Writing.instant(oldestTime)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("reason", reason)
-    writer.field("count", count)
-    writer.field("oldestTime", oldestTime)
-    writer.endObject()
-  }
 }
 
 extension GetQueueRequest: @unsafe ProtobufCBacked {
@@ -903,12 +861,6 @@ extension GetQueueRequest: @unsafe ProtobufCBacked {
     if !queue.isEmpty {
       unsafe c.pointee.queue = Writing.bytes(queue)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("queue", queue)
-    writer.endObject()
   }
 }
 
@@ -952,15 +904,6 @@ extension ListQueuesRequest: @unsafe ProtobufCBacked {
     if !orderBy.isEmpty {
       unsafe c.pointee.order_by = Writing.bytes(orderBy)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.field("filter", filter)
-    writer.field("orderBy", orderBy)
-    writer.endObject()
   }
 }
 
@@ -1015,15 +958,6 @@ extension ListQueuesResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.note = Writing.message(note)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("queues", queues)
-    writer.field("nextPageToken", nextPageToken)
-    writer.field("counts", counts)
-    writer.field("note", note)
-    writer.endObject()
-  }
 }
 
 extension UpdateQueueRequest: @unsafe ProtobufCBacked {
@@ -1066,15 +1000,6 @@ extension UpdateQueueRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("queue", queue)
-    writer.field("updateMask", mask: updateMask)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
   }
 }
 
@@ -1119,15 +1044,6 @@ extension PauseQueueRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.permanent = permanent ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("queue", queue)
-    writer.field("note", note)
-    writer.field("untilTime", untilTime)
-    writer.field("permanent", permanent)
-    writer.endObject()
-  }
 }
 
 extension ResumeQueueRequest: @unsafe ProtobufCBacked {
@@ -1160,12 +1076,6 @@ extension ResumeQueueRequest: @unsafe ProtobufCBacked {
     if !queue.isEmpty {
       unsafe c.pointee.queue = Writing.bytes(queue)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("queue", queue)
-    writer.endObject()
   }
 }
 
@@ -1205,14 +1115,6 @@ extension PurgeQueueRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.filter = Writing.bytes(filter)
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("queue", queue)
-    writer.field("filter", filter)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
   }
 }
 
@@ -1254,15 +1156,6 @@ extension ReprioritizeQueueRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.priority = priority
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("queue", queue)
-    writer.field("filter", filter)
-    writer.field("priority", priority)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
   }
 }
 
@@ -1345,24 +1238,6 @@ extension Pool: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.waiting = waiting
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("id", id)
-    writer.field("version", version)
-    writer.field("description", description)
-    writer.field("units", units)
-    writer.field("createTime", createTime)
-    writer.field("updateTime", updateTime)
-    writer.field("labels", labels: labels)
-    writer.field("creator", creator)
-    writer.field("unitsInUse", unitsInUse)
-    writer.field("unitsReserved", unitsReserved)
-    writer.field("holders", holders)
-    writer.field("waiting", waiting)
-    writer.endObject()
-  }
 }
 
 extension CreatePoolRequest: @unsafe ProtobufCBacked {
@@ -1400,13 +1275,6 @@ extension CreatePoolRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pool", pool)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension GetPoolRequest: @unsafe ProtobufCBacked {
@@ -1439,12 +1307,6 @@ extension GetPoolRequest: @unsafe ProtobufCBacked {
     if !pool.isEmpty {
       unsafe c.pointee.pool = Writing.bytes(pool)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pool", pool)
-    writer.endObject()
   }
 }
 
@@ -1489,15 +1351,6 @@ extension ListPoolsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.order_by = Writing.bytes(orderBy)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.field("filter", filter)
-    writer.field("orderBy", orderBy)
-    writer.endObject()
-  }
 }
 
 extension ListPoolsResponse: @unsafe ProtobufCBacked {
@@ -1537,13 +1390,6 @@ extension ListPoolsResponse: @unsafe ProtobufCBacked {
     if !nextPageToken.isEmpty {
       unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pools", pools)
-    writer.field("nextPageToken", nextPageToken)
-    writer.endObject()
   }
 }
 
@@ -1588,15 +1434,6 @@ extension UpdatePoolRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pool", pool)
-    writer.field("updateMask", mask: updateMask)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension DeletePoolRequest: @unsafe ProtobufCBacked {
@@ -1633,14 +1470,6 @@ extension DeletePoolRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pool", pool)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
   }
 }
 
@@ -1701,19 +1530,6 @@ extension HoldRecord: @unsafe ProtobufCBacked {
       unsafe c.pointee.until_time = Writing.instant(untilTime)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("id", id)
-    writer.field("scope", scope)
-    writer.field("name", name)
-    writer.field("execution", execution)
-    writer.field("job", job)
-    writer.field("queue", queue)
-    writer.field("startTime", startTime)
-    writer.field("untilTime", untilTime)
-    writer.endObject()
-  }
 }
 
 extension ListHoldsRequest: @unsafe ProtobufCBacked {
@@ -1752,14 +1568,6 @@ extension ListHoldsRequest: @unsafe ProtobufCBacked {
     if !filter.isEmpty {
       unsafe c.pointee.filter = Writing.bytes(filter)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.field("filter", filter)
-    writer.endObject()
   }
 }
 
@@ -1801,13 +1609,6 @@ extension ListHoldsResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("holds", holds)
-    writer.field("nextPageToken", nextPageToken)
-    writer.endObject()
-  }
 }
 
 extension ReleaseHoldRequest: @unsafe ProtobufCBacked {
@@ -1840,12 +1641,6 @@ extension ReleaseHoldRequest: @unsafe ProtobufCBacked {
     if !hold.isEmpty {
       unsafe c.pointee.hold = Writing.bytes(hold)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("hold", hold)
-    writer.endObject()
   }
 }
 
@@ -1893,17 +1688,6 @@ extension FreezeRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
     unsafe c.pointee.permanent = permanent ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("scope", scope)
-    writer.field("filter", filter)
-    writer.field("note", note)
-    writer.field("untilTime", untilTime)
-    writer.field("validateOnly", validateOnly)
-    writer.field("permanent", permanent)
-    writer.endObject()
   }
 }
 
@@ -1964,20 +1748,6 @@ extension FreezeRecord: @unsafe ProtobufCBacked {
     unsafe c.pointee.touches = touches
     unsafe c.pointee.made_up = madeUp
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("id", id)
-    writer.field("scope", scope)
-    writer.field("filter", filter)
-    writer.field("pause", pause)
-    writer.field("endTime", endTime)
-    writer.field("endedBy", endedBy)
-    writer.field("leftOut", leftOut)
-    writer.field("touches", touches)
-    writer.field("madeUp", madeUp)
-    writer.endObject()
-  }
 }
 
 extension UnfreezeRequest: @unsafe ProtobufCBacked {
@@ -2012,13 +1782,6 @@ extension UnfreezeRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.freeze = Writing.bytes(freeze)
     }
     unsafe c.pointee.make_up = makeUp ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("freeze", freeze)
-    writer.field("makeUp", makeUp)
-    writer.endObject()
   }
 }
 
@@ -2056,14 +1819,6 @@ extension ListFreezesRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.page_token = Writing.bytes(pageToken)
     }
     unsafe c.pointee.include_ended = includeEnded ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.field("includeEnded", includeEnded)
-    writer.endObject()
   }
 }
 
@@ -2104,12 +1859,5 @@ extension ListFreezesResponse: @unsafe ProtobufCBacked {
     if !nextPageToken.isEmpty {
       unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("freezes", freezes)
-    writer.field("nextPageToken", nextPageToken)
-    writer.endObject()
   }
 }

@@ -1,6 +1,6 @@
 // Made by tools/generate from proto/grpc/reflection/v1/reflection.proto; do not edit.
 // swift-format-ignore-file
-internal import CMessages
+internal import CWireMessages
 internal import CProtobufC
 public import Units
 
@@ -175,25 +175,6 @@ extension Reflection.ServerReflectionRequest: @unsafe ProtobufCBacked {
     case nil: break
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("host", host)
-    switch messageRequest {
-    case .fileByFilename(let value):
-      writer.present("fileByFilename", value)
-    case .fileContainingSymbol(let value):
-      writer.present("fileContainingSymbol", value)
-    case .fileContainingExtension(let value):
-      writer.present("fileContainingExtension", value)
-    case .allExtensionNumbersOfType(let value):
-      writer.present("allExtensionNumbersOfType", value)
-    case .listServices(let value):
-      writer.present("listServices", value)
-    case nil: break
-    }
-    writer.endObject()
-  }
 }
 
 extension Reflection.ExtensionRequest: @unsafe ProtobufCBacked {
@@ -227,13 +208,6 @@ extension Reflection.ExtensionRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.containing_type = Writing.bytes(containingType)
     }
     unsafe c.pointee.extension_number = extensionNumber
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("containingType", containingType)
-    writer.field("extensionNumber", extensionNumber)
-    writer.endObject()
   }
 }
 
@@ -299,24 +273,6 @@ extension Reflection.ServerReflectionResponse: @unsafe ProtobufCBacked {
     case nil: break
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("validHost", validHost)
-    writer.field("originalRequest", originalRequest)
-    switch messageResponse {
-    case .fileDescriptorResponse(let value):
-      writer.present("fileDescriptorResponse", value)
-    case .allExtensionNumbersResponse(let value):
-      writer.present("allExtensionNumbersResponse", value)
-    case .listServicesResponse(let value):
-      writer.present("listServicesResponse", value)
-    case .errorResponse(let value):
-      writer.present("errorResponse", value)
-    case nil: break
-    }
-    writer.endObject()
-  }
 }
 
 extension Reflection.FileDescriptorResponse: @unsafe ProtobufCBacked {
@@ -351,12 +307,6 @@ extension Reflection.FileDescriptorResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_file_descriptor_proto = fileDescriptorProto.count
       unsafe c.pointee.file_descriptor_proto = Writing.all(fileDescriptorProto)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("fileDescriptorProto", fileDescriptorProto)
-    writer.endObject()
   }
 }
 
@@ -397,13 +347,6 @@ extension Reflection.ExtensionNumberResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.extension_number = Writing.numbers(extensionNumber)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("baseTypeName", baseTypeName)
-    writer.field("extensionNumber", extensionNumber)
-    writer.endObject()
-  }
 }
 
 extension Reflection.ListServiceResponse: @unsafe ProtobufCBacked {
@@ -439,12 +382,6 @@ extension Reflection.ListServiceResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.service = Writing.messages(service)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("service", service)
-    writer.endObject()
-  }
 }
 
 extension Reflection.ServiceResponse: @unsafe ProtobufCBacked {
@@ -476,12 +413,6 @@ extension Reflection.ServiceResponse: @unsafe ProtobufCBacked {
     if !name.isEmpty {
       unsafe c.pointee.name = Writing.bytes(name)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.endObject()
   }
 }
 
@@ -516,12 +447,5 @@ extension Reflection.ErrorResponse: @unsafe ProtobufCBacked {
     if !errorMessage.isEmpty {
       unsafe c.pointee.error_message = Writing.bytes(errorMessage)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("errorCode", errorCode)
-    writer.field("errorMessage", errorMessage)
-    writer.endObject()
   }
 }

@@ -1,6 +1,6 @@
 // Made by tools/generate from proto/carillon/v1/schedules.proto; do not edit.
 // swift-format-ignore-file
-internal import CMessages
+internal import CWireMessages
 internal import CProtobufC
 public import Units
 
@@ -1298,64 +1298,6 @@ extension Schedule: @unsafe ProtobufCBacked {
       unsafe c.pointee.authors = Writing.all(authors)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("id", id)
-    writer.field("version", version)
-    writer.field("job", job)
-    switch timing {
-    case .cron(let value):
-      writer.present("cron", value)
-    case .interval(let value):
-      writer.present("interval", value)
-    case .atTime(let value):
-      writer.present("atTime", value)
-    case nil: break
-    }
-    writer.field("zone", zone)
-    if let enabled { writer.present("enabled", enabled) }
-    writer.field("overlap", overlap)
-    writer.field("catchUp", catchUp)
-    writer.field("payload", json: payload, contentType: contentType)
-    writer.field("contentType", contentType)
-    writer.field("description", description)
-    writer.field("createTime", createTime)
-    writer.field("updateTime", updateTime)
-    writer.field("labels", labels: labels)
-    writer.field("creator", creator)
-    writer.field("startTime", startTime)
-    writer.field("endTime", endTime)
-    writer.field("maxRuns", maxRuns)
-    writer.field("exclusions", exclusions)
-    writer.field("calendars", calendars)
-    writer.field("jitter", jitter)
-    writer.field("spread", spread)
-    writer.field("bufferLimit", bufferLimit)
-    writer.field("catchUpWindow", catchUpWindow)
-    writer.field("catchUpLimit", catchUpLimit)
-    writer.field("lateness", lateness)
-    writer.field("pauseOnFailure", pauseOnFailure)
-    writer.field("queue", queue)
-    writer.field("priority", priority)
-    writer.field("pause", pause)
-    writer.field("nextRunTime", nextRunTime)
-    writer.field("lastRunTime", lastRunTime)
-    writer.field("lastExecution", lastExecution)
-    writer.field("runs", runs)
-    writer.field("skips", skips)
-    writer.field("missed", missed)
-    writer.field("buffered", buffered)
-    writer.field("skippedTimes", skippedTimes)
-    writer.field("skipNext", skipNext)
-    writer.field("toBeComputed", toBeComputed)
-    writer.field("warnings", warnings)
-    writer.field("liveExecutions", liveExecutions)
-    writer.field("nextRunSkipped", nextRunSkipped)
-    writer.field("authors", authors)
-    writer.endObject()
-  }
 }
 
 extension Interval: @unsafe ProtobufCBacked {
@@ -1392,14 +1334,6 @@ extension Interval: @unsafe ProtobufCBacked {
     if let anchorTime {
       unsafe c.pointee.anchor_time = Writing.instant(anchorTime)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("every", every)
-    writer.field("unit", unit)
-    writer.field("anchorTime", anchorTime)
-    writer.endObject()
   }
 }
 
@@ -1448,16 +1382,6 @@ extension Pause: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.permanent = permanent ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("note", note)
-    writer.field("author", author)
-    writer.field("startTime", startTime)
-    writer.field("untilTime", untilTime)
-    writer.field("permanent", permanent)
-    writer.endObject()
-  }
 }
 
 extension CreateScheduleRequest: @unsafe ProtobufCBacked {
@@ -1495,13 +1419,6 @@ extension CreateScheduleRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("schedule", schedule)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension GetScheduleRequest: @unsafe ProtobufCBacked {
@@ -1534,12 +1451,6 @@ extension GetScheduleRequest: @unsafe ProtobufCBacked {
     if !schedule.isEmpty {
       unsafe c.pointee.schedule = Writing.bytes(schedule)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("schedule", schedule)
-    writer.endObject()
   }
 }
 
@@ -1587,16 +1498,6 @@ extension ListSchedulesRequest: @unsafe ProtobufCBacked {
     if !job.isEmpty {
       unsafe c.pointee.job = Writing.bytes(job)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.field("filter", filter)
-    writer.field("orderBy", orderBy)
-    writer.field("job", job)
-    writer.endObject()
   }
 }
 
@@ -1651,15 +1552,6 @@ extension ListSchedulesResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.note = Writing.message(note)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("schedules", schedules)
-    writer.field("nextPageToken", nextPageToken)
-    writer.field("counts", counts)
-    writer.field("note", note)
-    writer.endObject()
-  }
 }
 
 extension UpdateScheduleRequest: @unsafe ProtobufCBacked {
@@ -1703,15 +1595,6 @@ extension UpdateScheduleRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("schedule", schedule)
-    writer.field("updateMask", mask: updateMask)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension DeleteScheduleRequest: @unsafe ProtobufCBacked {
@@ -1748,14 +1631,6 @@ extension DeleteScheduleRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("schedule", schedule)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
   }
 }
 
@@ -1800,15 +1675,6 @@ extension PauseScheduleRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.permanent = permanent ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("schedule", schedule)
-    writer.field("note", note)
-    writer.field("untilTime", untilTime)
-    writer.field("permanent", permanent)
-    writer.endObject()
-  }
 }
 
 extension ResumeScheduleRequest: @unsafe ProtobufCBacked {
@@ -1841,12 +1707,6 @@ extension ResumeScheduleRequest: @unsafe ProtobufCBacked {
     if !schedule.isEmpty {
       unsafe c.pointee.schedule = Writing.bytes(schedule)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("schedule", schedule)
-    writer.endObject()
   }
 }
 
@@ -1891,15 +1751,6 @@ extension TriggerScheduleRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.content_type = Writing.bytes(contentType)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("schedule", schedule)
-    writer.field("overlap", overlap)
-    writer.field("payload", json: payload, contentType: contentType)
-    writer.field("contentType", contentType)
-    writer.endObject()
-  }
 }
 
 extension TriggerScheduleResponse: @unsafe ProtobufCBacked {
@@ -1938,14 +1789,6 @@ extension TriggerScheduleResponse: @unsafe ProtobufCBacked {
     if !reason.isEmpty {
       unsafe c.pointee.reason = Writing.bytes(reason)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.field("skipped", skipped)
-    writer.field("reason", reason)
-    writer.endObject()
   }
 }
 
@@ -1990,15 +1833,6 @@ extension SkipDueTimesRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.due_times = Writing.instants(dueTimes)
     }
     unsafe c.pointee.undo = undo ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("schedule", schedule)
-    writer.field("count", count)
-    writer.field("dueTimes", dueTimes)
-    writer.field("undo", undo)
-    writer.endObject()
   }
 }
 
@@ -2045,15 +1879,6 @@ extension ForecastRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.page_token = Writing.bytes(pageToken)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("range", range)
-    writer.field("filter", filter)
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.endObject()
-  }
 }
 
 extension ForecastResponse: @unsafe ProtobufCBacked {
@@ -2093,13 +1918,6 @@ extension ForecastResponse: @unsafe ProtobufCBacked {
     if !nextPageToken.isEmpty {
       unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("items", items)
-    writer.field("nextPageToken", nextPageToken)
-    writer.endObject()
   }
 }
 
@@ -2158,19 +1976,6 @@ extension ForecastResponse.Item: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.outlook = .init(rawValue: .init(truncatingIfNeeded: outlook.rawValue))
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("schedule", schedule)
-    writer.field("job", job)
-    writer.field("dueTime", dueTime)
-    writer.field("usualDuration", usualDuration)
-    writer.field("note", note)
-    writer.field("skipped", skipped)
-    writer.field("zone", zone)
-    writer.field("outlook", outlook)
-    writer.endObject()
-  }
 }
 
 extension BackfillScheduleRequest: @unsafe ProtobufCBacked {
@@ -2226,18 +2031,6 @@ extension BackfillScheduleRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.stop_on_failure = stopOnFailure ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("schedule", schedule)
-    writer.field("range", range)
-    writer.field("overlap", overlap)
-    writer.field("rate", rate)
-    writer.field("validateOnly", validateOnly)
-    writer.field("skip", skip)
-    writer.field("stopOnFailure", stopOnFailure)
-    writer.endObject()
-  }
 }
 
 extension PreviewScheduleRequest: @unsafe ProtobufCBacked {
@@ -2282,15 +2075,6 @@ extension PreviewScheduleRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.after_time = Writing.instant(afterTime)
     }
     unsafe c.pointee.count = count
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("schedule", schedule)
-    writer.field("definition", definition)
-    writer.field("afterTime", afterTime)
-    writer.field("count", count)
-    writer.endObject()
   }
 }
 
@@ -2341,15 +2125,6 @@ extension PreviewScheduleResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.warnings = Writing.all(warnings)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("items", items)
-    writer.field("words", words)
-    writer.field("ends", ends)
-    writer.field("warnings", warnings)
-    writer.endObject()
-  }
 }
 
 extension PreviewScheduleResponse.Item: @unsafe ProtobufCBacked {
@@ -2394,15 +2169,6 @@ extension PreviewScheduleResponse.Item: @unsafe ProtobufCBacked {
     if let utcOffset {
       unsafe c.pointee.utc_offset = Writing.timeout(utcOffset)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("dueTime", dueTime)
-    writer.field("local", local)
-    writer.field("note", note)
-    writer.field("utcOffset", utcOffset)
-    writer.endObject()
   }
 }
 
@@ -2463,19 +2229,6 @@ extension Skip: @unsafe ProtobufCBacked {
       unsafe c.pointee.record_time = Writing.instant(recordTime)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("id", id)
-    writer.field("schedule", schedule)
-    writer.field("range", range)
-    writer.field("count", count)
-    writer.field("reason", reason)
-    writer.field("on", on)
-    writer.field("madeUpBy", madeUpBy)
-    writer.field("recordTime", recordTime)
-    writer.endObject()
-  }
 }
 
 extension ListSkipsRequest: @unsafe ProtobufCBacked {
@@ -2523,16 +2276,6 @@ extension ListSkipsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.schedule = Writing.bytes(schedule)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.field("filter", filter)
-    writer.field("orderBy", orderBy)
-    writer.field("schedule", schedule)
-    writer.endObject()
-  }
 }
 
 extension ListSkipsResponse: @unsafe ProtobufCBacked {
@@ -2572,13 +2315,6 @@ extension ListSkipsResponse: @unsafe ProtobufCBacked {
     if !nextPageToken.isEmpty {
       unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("skips", skips)
-    writer.field("nextPageToken", nextPageToken)
-    writer.endObject()
   }
 }
 
@@ -2671,23 +2407,6 @@ extension Calendar: @unsafe ProtobufCBacked {
       unsafe c.pointee.schedules = Writing.all(schedules)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("id", id)
-    writer.field("version", version)
-    writer.field("description", description)
-    writer.field("zone", zone)
-    writer.field("days", days)
-    writer.field("windows", windows)
-    writer.field("createTime", createTime)
-    writer.field("updateTime", updateTime)
-    writer.field("labels", labels: labels)
-    writer.field("creator", creator)
-    writer.field("schedules", schedules)
-    writer.endObject()
-  }
 }
 
 extension CreateCalendarRequest: @unsafe ProtobufCBacked {
@@ -2725,13 +2444,6 @@ extension CreateCalendarRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("calendar", calendar)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension GetCalendarRequest: @unsafe ProtobufCBacked {
@@ -2764,12 +2476,6 @@ extension GetCalendarRequest: @unsafe ProtobufCBacked {
     if !calendar.isEmpty {
       unsafe c.pointee.calendar = Writing.bytes(calendar)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("calendar", calendar)
-    writer.endObject()
   }
 }
 
@@ -2814,15 +2520,6 @@ extension ListCalendarsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.order_by = Writing.bytes(orderBy)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.field("filter", filter)
-    writer.field("orderBy", orderBy)
-    writer.endObject()
-  }
 }
 
 extension ListCalendarsResponse: @unsafe ProtobufCBacked {
@@ -2862,13 +2559,6 @@ extension ListCalendarsResponse: @unsafe ProtobufCBacked {
     if !nextPageToken.isEmpty {
       unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("calendars", calendars)
-    writer.field("nextPageToken", nextPageToken)
-    writer.endObject()
   }
 }
 
@@ -2913,15 +2603,6 @@ extension UpdateCalendarRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("calendar", calendar)
-    writer.field("updateMask", mask: updateMask)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension DeleteCalendarRequest: @unsafe ProtobufCBacked {
@@ -2958,13 +2639,5 @@ extension DeleteCalendarRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("calendar", calendar)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
   }
 }

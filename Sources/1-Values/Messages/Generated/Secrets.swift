@@ -1,6 +1,6 @@
 // Made by tools/generate from proto/carillon/v1/secrets.proto; do not edit.
 // swift-format-ignore-file
-internal import CMessages
+internal import CWireMessages
 internal import CProtobufC
 public import Units
 
@@ -425,26 +425,6 @@ extension Secret: @unsafe ProtobufCBacked {
       unsafe c.pointee.resolve_time = Writing.instant(resolveTime)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("id", id)
-    writer.field("version", version)
-    writer.field("description", description)
-    writer.field("modules", modules)
-    writer.field("noJobs", noJobs)
-    writer.field("key", key)
-    writer.field("users", users)
-    writer.field("warnings", warnings)
-    writer.field("adminOnly", adminOnly)
-    writer.field("createTime", createTime)
-    writer.field("updateTime", updateTime)
-    writer.field("labels", labels: labels)
-    writer.field("creator", creator)
-    writer.field("resolveTime", resolveTime)
-    writer.endObject()
-  }
 }
 
 extension CreateSecretRequest: @unsafe ProtobufCBacked {
@@ -482,13 +462,6 @@ extension CreateSecretRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("secret", secret)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension GetSecretRequest: @unsafe ProtobufCBacked {
@@ -521,12 +494,6 @@ extension GetSecretRequest: @unsafe ProtobufCBacked {
     if !secret.isEmpty {
       unsafe c.pointee.secret = Writing.bytes(secret)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("secret", secret)
-    writer.endObject()
   }
 }
 
@@ -571,15 +538,6 @@ extension ListSecretsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.order_by = Writing.bytes(orderBy)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.field("filter", filter)
-    writer.field("orderBy", orderBy)
-    writer.endObject()
-  }
 }
 
 extension ListSecretsResponse: @unsafe ProtobufCBacked {
@@ -619,13 +577,6 @@ extension ListSecretsResponse: @unsafe ProtobufCBacked {
     if !nextPageToken.isEmpty {
       unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("secrets", secrets)
-    writer.field("nextPageToken", nextPageToken)
-    writer.endObject()
   }
 }
 
@@ -670,15 +621,6 @@ extension UpdateSecretRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("secret", secret)
-    writer.field("updateMask", mask: updateMask)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension DeleteSecretRequest: @unsafe ProtobufCBacked {
@@ -716,14 +658,6 @@ extension DeleteSecretRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("secret", secret)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension DeleteSecretResponse: @unsafe ProtobufCBacked {
@@ -760,12 +694,6 @@ extension DeleteSecretResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.warnings = Writing.all(warnings)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("warnings", warnings)
-    writer.endObject()
-  }
 }
 
 extension GetSecretKeysRequest: @unsafe ProtobufCBacked {
@@ -796,12 +724,6 @@ extension GetSecretKeysRequest: @unsafe ProtobufCBacked {
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__get_secret_keys_request__init(c)
     unsafe c.pointee.local = local ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("local", local)
-    writer.endObject()
   }
 }
 
@@ -853,14 +775,6 @@ extension SecretKeys: @unsafe ProtobufCBacked {
       unsafe c.pointee.warnings = Writing.all(warnings)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("keys", keys)
-    writer.field("nodes", nodes)
-    writer.field("warnings", warnings)
-    writer.endObject()
-  }
 }
 
 extension SecretKeys.Key: @unsafe ProtobufCBacked {
@@ -897,14 +811,6 @@ extension SecretKeys.Key: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.secrets = secrets
     unsafe c.pointee.active = active ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("id", id)
-    writer.field("secrets", secrets)
-    writer.field("active", active)
-    writer.endObject()
   }
 }
 
@@ -952,15 +858,6 @@ extension SecretKeys.Holder: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.answered = answered ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("node", node)
-    writer.field("keys", keys)
-    writer.field("problem", problem)
-    writer.field("answered", answered)
-    writer.endObject()
-  }
 }
 
 extension RotateSecretKeyRequest: @unsafe ProtobufCBacked {
@@ -995,13 +892,6 @@ extension RotateSecretKeyRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.key = Writing.bytes(key)
     }
     unsafe c.pointee.force = force ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("key", key)
-    writer.field("force", force)
-    writer.endObject()
   }
 }
 
@@ -1044,14 +934,6 @@ extension RotateSecretKeyResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_warnings = warnings.count
       unsafe c.pointee.warnings = Writing.all(warnings)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("key", key)
-    writer.field("resealed", resealed)
-    writer.field("warnings", warnings)
-    writer.endObject()
   }
 }
 
@@ -1099,15 +981,6 @@ extension ResolveSecretsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.names = Writing.all(names)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("session", session)
-    writer.field("execution", execution)
-    writer.field("token", token)
-    writer.field("names", names)
-    writer.endObject()
-  }
 }
 
 extension ResolveSecretsResponse: @unsafe ProtobufCBacked {
@@ -1143,12 +1016,6 @@ extension ResolveSecretsResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_values = values.count
       unsafe c.pointee.values = Writing.messages(values)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("values", values)
-    writer.endObject()
   }
 }
 
@@ -1188,13 +1055,5 @@ extension ResolveSecretsResponse.Value: @unsafe ProtobufCBacked {
       unsafe c.pointee.value = Writing.bytes(value)
     }
     unsafe c.pointee.version = version
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("value", value)
-    writer.field("version", version)
-    writer.endObject()
   }
 }

@@ -1,6 +1,6 @@
 // Made by tools/generate from proto/carillon/v1/settings.proto; do not edit.
 // swift-format-ignore-file
-internal import CMessages
+internal import CWireMessages
 internal import CProtobufC
 public import Units
 
@@ -378,44 +378,6 @@ extension Settings: @unsafe ProtobufCBacked {
       unsafe c.pointee.backups = Writing.message(backups)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("version", version)
-    writer.field("updateTime", updateTime)
-    writer.field("author", author)
-    writer.field("payloadBytes", payloadBytes)
-    writer.field("resultBytes", resultBytes)
-    writer.field("eventBytes", eventBytes)
-    writer.field("idempotencyKeys", idempotencyKeys)
-    writer.field("idempotencyAge", idempotencyAge)
-    writer.field("queueDepth", queueDepth)
-    writer.field("logBytesPerAttempt", logBytesPerAttempt)
-    writer.field("flowDepth", flowDepth)
-    writer.field("flowWidth", flowWidth)
-    writer.field("chainDepth", chainDepth)
-    writer.field("chainBudget", chainBudget)
-    writer.field("sessions", sessions)
-    writer.field("schedules", schedules)
-    writer.field("consumers", consumers)
-    writer.field("sessionTtl", sessionTtl)
-    writer.field("killGrace", killGrace)
-    writer.field("lateness", lateness)
-    writer.field("catchUpWindow", catchUpWindow)
-    writer.field("retention", retention)
-    writer.field("eventRetention", eventRetention)
-    writer.field("jobs", jobs)
-    writer.field("auditAge", auditAge)
-    writer.field("redactionRules", redactionRules)
-    writer.field("eventsMustBeDeclared", eventsMustBeDeclared)
-    writer.field("warnings", warnings)
-    writer.field("noDefaultMasking", noDefaultMasking)
-    writer.field("confineRoles", confineRoles)
-    writer.field("scheduledDeadLetters", scheduledDeadLetters)
-    writer.field("logBucket", logBucket)
-    writer.field("backups", backups)
-    writer.endObject()
-  }
 }
 
 extension BackupSettings: @unsafe ProtobufCBacked {
@@ -462,16 +424,6 @@ extension BackupSettings: @unsafe ProtobufCBacked {
     if !recoveryPublicKey.isEmpty {
       unsafe c.pointee.recovery_public_key = Writing.bytes(recoveryPublicKey)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("destination", destination)
-    writer.field("region", region)
-    writer.field("secret", secret)
-    writer.field("keep", keep)
-    writer.field("recoveryPublicKey", recoveryPublicKey)
-    writer.endObject()
   }
 }
 
@@ -520,16 +472,6 @@ extension LogBucket: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.delete_inherited = deleteInherited ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("url", url)
-    writer.field("region", region)
-    writer.field("secret", secret)
-    writer.field("moveAfter", moveAfter)
-    writer.field("deleteInherited", deleteInherited)
-    writer.endObject()
-  }
 }
 
 extension GetSettingsRequest: @unsafe ProtobufCBacked {
@@ -558,11 +500,6 @@ extension GetSettingsRequest: @unsafe ProtobufCBacked {
   @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__get_settings_request__init(c)
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.endObject()
   }
 }
 
@@ -607,15 +544,6 @@ extension UpdateSettingsRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("settings", settings)
-    writer.field("updateMask", mask: updateMask)
-    writer.field("expectedVersion", expectedVersion)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension ListSettingsHistoryRequest: @unsafe ProtobufCBacked {
@@ -650,13 +578,6 @@ extension ListSettingsHistoryRequest: @unsafe ProtobufCBacked {
     if !pageToken.isEmpty {
       unsafe c.pointee.page_token = Writing.bytes(pageToken)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.endObject()
   }
 }
 
@@ -697,12 +618,5 @@ extension ListSettingsHistoryResponse: @unsafe ProtobufCBacked {
     if !nextPageToken.isEmpty {
       unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("settings", settings)
-    writer.field("nextPageToken", nextPageToken)
-    writer.endObject()
   }
 }

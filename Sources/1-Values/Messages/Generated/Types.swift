@@ -1,6 +1,6 @@
 // Made by tools/generate from proto/carillon/v1/types.proto; do not edit.
 // swift-format-ignore-file
-internal import CMessages
+internal import CWireMessages
 internal import CProtobufC
 public import Units
 
@@ -1655,13 +1655,6 @@ extension Selection: @unsafe ProtobufCBacked {
       unsafe c.pointee.ids = Writing.all(ids)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("filter", filter)
-    writer.field("ids", ids)
-    writer.endObject()
-  }
 }
 
 extension Count: @unsafe ProtobufCBacked {
@@ -1696,13 +1689,6 @@ extension Count: @unsafe ProtobufCBacked {
       unsafe c.pointee.name = Writing.bytes(name)
     }
     unsafe c.pointee.count = count
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("count", count)
-    writer.endObject()
   }
 }
 
@@ -1746,14 +1732,6 @@ extension Warning: @unsafe ProtobufCBacked {
       unsafe c.pointee.message = Writing.bytes(message)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("code", code)
-    writer.field("subjects", subjects)
-    writer.field("message", message)
-    writer.endObject()
-  }
 }
 
 extension ListNote: @unsafe ProtobufCBacked {
@@ -1786,13 +1764,6 @@ extension ListNote: @unsafe ProtobufCBacked {
     unsafe carillon__v1__list_note__init(c)
     unsafe c.pointee.stopped_early = stoppedEarly ? 1 : 0
     unsafe c.pointee.scanned = scanned
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("stoppedEarly", stoppedEarly)
-    writer.field("scanned", scanned)
-    writer.endObject()
   }
 }
 
@@ -1830,13 +1801,6 @@ extension TimeRange: @unsafe ProtobufCBacked {
     if let endTime {
       unsafe c.pointee.end_time = Writing.instant(endTime)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("startTime", startTime)
-    writer.field("endTime", endTime)
-    writer.endObject()
   }
 }
 
@@ -1899,20 +1863,6 @@ extension RetryPolicy: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.on_lost = .init(rawValue: .init(truncatingIfNeeded: onLost.rawValue))
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    if let retries { writer.present("retries", retries) }
-    writer.field("backoff", backoff)
-    writer.field("delay", delay)
-    writer.field("maxDelay", maxDelay)
-    writer.field("jitterPercent", jitterPercent)
-    writer.field("multiplierPermille", multiplierPermille)
-    writer.field("lostLimit", lostLimit)
-    writer.field("finalExitCodes", finalExitCodes)
-    writer.field("onLost", onLost)
-    writer.endObject()
-  }
 }
 
 extension Timeouts: @unsafe ProtobufCBacked {
@@ -1974,19 +1924,6 @@ extension Timeouts: @unsafe ProtobufCBacked {
       unsafe c.pointee.max_overrun = Writing.timeout(maxOverrun)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("attempt", attempt)
-    writer.field("total", total)
-    writer.field("progress", progress)
-    writer.field("startWithin", startWithin)
-    writer.field("finishWithin", finishWithin)
-    writer.field("killGrace", killGrace)
-    writer.field("withoutContact", withoutContact)
-    writer.field("maxOverrun", maxOverrun)
-    writer.endObject()
-  }
 }
 
 extension Concurrency: @unsafe ProtobufCBacked {
@@ -2023,14 +1960,6 @@ extension Concurrency: @unsafe ProtobufCBacked {
     if !keyPointer.isEmpty {
       unsafe c.pointee.key_pointer = Writing.bytes(keyPointer)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("limit", limit)
-    writer.field("limitPerKey", limitPerKey)
-    writer.field("keyPointer", keyPointer)
-    writer.endObject()
   }
 }
 
@@ -2072,15 +2001,6 @@ extension RateLimit: @unsafe ProtobufCBacked {
     if !keyPointer.isEmpty {
       unsafe c.pointee.key_pointer = Writing.bytes(keyPointer)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("permits", permits)
-    writer.field("period", period)
-    writer.field("burst", burst)
-    writer.field("keyPointer", keyPointer)
-    writer.endObject()
   }
 }
 
@@ -2125,15 +2045,6 @@ extension Deduplication: @unsafe ProtobufCBacked {
       unsafe c.pointee.key = Writing.bytes(key)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("conflict", conflict)
-    writer.field("keyPointer", keyPointer)
-    writer.field("window", window)
-    writer.field("key", key)
-    writer.endObject()
-  }
 }
 
 extension Placement: @unsafe ProtobufCBacked {
@@ -2170,13 +2081,6 @@ extension Placement: @unsafe ProtobufCBacked {
     if !preferred.isEmpty {
       unsafe c.pointee.preferred = Writing.bytes(preferred)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("required", required)
-    writer.field("preferred", preferred)
-    writer.endObject()
   }
 }
 
@@ -2231,20 +2135,6 @@ extension Target: @unsafe ProtobufCBacked {
     unsafe c.pointee.wave_percent = wavePercent
     unsafe c.pointee.canary = canary
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("mode", mode)
-    writer.field("count", count)
-    writer.field("wave", wave)
-    writer.field("wavePause", wavePause)
-    writer.field("stopAfter", stopAfter)
-    writer.field("waitForHost", waitForHost)
-    writer.field("seenWithin", seenWithin)
-    writer.field("wavePercent", wavePercent)
-    writer.field("canary", canary)
-    writer.endObject()
-  }
 }
 
 extension PoolClaim: @unsafe ProtobufCBacked {
@@ -2279,13 +2169,6 @@ extension PoolClaim: @unsafe ProtobufCBacked {
       unsafe c.pointee.pool = Writing.bytes(pool)
     }
     unsafe c.pointee.units = units
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pool", pool)
-    writer.field("units", units)
-    writer.endObject()
   }
 }
 
@@ -2336,20 +2219,6 @@ extension ResourceLimits: @unsafe ProtobufCBacked {
     unsafe c.pointee.network = network ? 1 : 0
     unsafe c.pointee.strict = strict ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("memoryBytes", memoryBytes)
-    writer.field("cpuTime", cpuTime)
-    writer.field("processes", processes)
-    writer.field("openFiles", openFiles)
-    writer.field("fileBytes", fileBytes)
-    writer.field("scratchBytes", scratchBytes)
-    writer.field("cpuPermille", cpuPermille)
-    writer.field("network", network)
-    writer.field("strict", strict)
-    writer.endObject()
-  }
 }
 
 extension Approval: @unsafe ProtobufCBacked {
@@ -2395,16 +2264,6 @@ extension Approval: @unsafe ProtobufCBacked {
       unsafe c.pointee.approvers = Writing.all(approvers)
     }
     unsafe c.pointee.not_editor = notEditor ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("by", by)
-    writer.field("notSelf", notSelf)
-    writer.field("expiresAfter", expiresAfter)
-    writer.field("approvers", approvers)
-    writer.field("notEditor", notEditor)
-    writer.endObject()
   }
 }
 
@@ -2460,15 +2319,6 @@ extension Retention: @unsafe ProtobufCBacked {
       unsafe c.pointee.keep_last = keepLast
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("completed", completed)
-    writer.field("failed", failed)
-    writer.field("cancelled", cancelled)
-    if let keepLast { writer.present("keepLast", keepLast) }
-    writer.endObject()
-  }
 }
 
 extension Retention.Rule: @unsafe ProtobufCBacked {
@@ -2505,14 +2355,6 @@ extension Retention.Rule: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.count = count
     unsafe c.pointee.bytes = bytes
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("age", age)
-    writer.field("count", count)
-    writer.field("bytes", bytes)
-    writer.endObject()
   }
 }
 
@@ -2568,21 +2410,6 @@ extension SecretReference: @unsafe ProtobufCBacked {
     case nil: break
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    switch delivery {
-    case .environment(let value):
-      writer.present("environment", value)
-    case .descriptor(let value):
-      writer.present("descriptor", value)
-    case .file(let value):
-      writer.present("file", value)
-    case nil: break
-    }
-    writer.endObject()
-  }
 }
 
 extension Isolation: @unsafe ProtobufCBacked {
@@ -2611,11 +2438,6 @@ extension Isolation: @unsafe ProtobufCBacked {
   @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__isolation__init(c)
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.endObject()
   }
 }
 
@@ -2659,13 +2481,6 @@ extension MaskingPolicy: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_rules = rules.count
       unsafe c.pointee.rules = Writing.all(rules)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    if let defaults { writer.present("defaults", defaults) }
-    writer.field("rules", rules)
-    writer.endObject()
   }
 }
 
@@ -2735,21 +2550,6 @@ extension NotifyPolicy: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.after_failures = afterFailures
     unsafe c.pointee.once = once ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("to", to)
-    writer.field("on", on)
-    writer.field("longerThan", longerThan)
-    writer.field("startWithin", startWithin)
-    writer.field("successWithin", successWithin)
-    writer.field("stoppedFor", stoppedFor)
-    writer.field("ignoreDisabled", ignoreDisabled)
-    writer.field("remindEvery", remindEvery)
-    writer.field("afterFailures", afterFailures)
-    writer.field("once", once)
-    writer.endObject()
   }
 }
 
@@ -2840,28 +2640,6 @@ extension JobHealth: @unsafe ProtobufCBacked {
       unsafe c.pointee.next_command = Writing.bytes(nextCommand)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("state", state)
-    writer.field("reason", reason)
-    writer.field("message", message)
-    writer.field("nextStep", nextStep)
-    writer.field("sinceTime", sinceTime)
-    writer.field("execution", execution)
-    writer.field("host", host)
-    writer.field("count", count)
-    writer.field("limit", limit)
-    writer.field("usualDuration", usualDuration)
-    writer.field("detail", detail)
-    writer.field("step", step)
-    writer.field("cause", cause)
-    writer.field("subject", subject)
-    writer.field("watched", watched)
-    writer.field("rerun", rerun)
-    writer.field("nextCommand", nextCommand)
-    writer.endObject()
-  }
 }
 
 extension LogPolicy: @unsafe ProtobufCBacked {
@@ -2894,13 +2672,6 @@ extension LogPolicy: @unsafe ProtobufCBacked {
     unsafe carillon__v1__log_policy__init(c)
     unsafe c.pointee.limit_bytes = limitBytes
     unsafe c.pointee.overflow = .init(rawValue: .init(truncatingIfNeeded: overflow.rawValue))
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("limitBytes", limitBytes)
-    writer.field("overflow", overflow)
-    writer.endObject()
   }
 }
 
@@ -2947,15 +2718,6 @@ extension ExclusionWindow: @unsafe ProtobufCBacked {
       unsafe c.pointee.note = Writing.bytes(note)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("cron", cron)
-    writer.field("span", span)
-    writer.field("zone", zone)
-    writer.field("note", note)
-    writer.endObject()
-  }
 }
 
 extension TraceContext: @unsafe ProtobufCBacked {
@@ -2988,12 +2750,6 @@ extension TraceContext: @unsafe ProtobufCBacked {
     if !traceparent.isEmpty {
       unsafe c.pointee.traceparent = Writing.bytes(traceparent)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("traceparent", traceparent)
-    writer.endObject()
   }
 }
 
@@ -3067,20 +2823,6 @@ extension EventDraft: @unsafe ProtobufCBacked {
       unsafe c.pointee.correlation = Writing.bytes(correlation)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("payload", json: payload, contentType: contentType)
-    writer.field("contentType", contentType)
-    writer.field("source", source)
-    writer.field("key", key)
-    writer.field("headers", labels: headers)
-    writer.field("notBeforeTime", notBeforeTime)
-    writer.field("causation", causation)
-    writer.field("correlation", correlation)
-    writer.endObject()
-  }
 }
 
 extension ItemError: @unsafe ProtobufCBacked {
@@ -3128,16 +2870,6 @@ extension ItemError: @unsafe ProtobufCBacked {
       unsafe c.pointee.retry_after = Writing.timeout(retryAfter)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("code", code)
-    writer.field("reason", reason)
-    writer.field("message", message)
-    writer.field("field", field)
-    writer.field("retryAfter", retryAfter)
-    writer.endObject()
-  }
 }
 
 extension FieldChange: @unsafe ProtobufCBacked {
@@ -3178,13 +2910,5 @@ extension FieldChange: @unsafe ProtobufCBacked {
     if !after.isEmpty {
       unsafe c.pointee.after = Writing.bytes(after)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("field", field)
-    writer.field("before", before)
-    writer.field("after", after)
-    writer.endObject()
   }
 }

@@ -1,6 +1,6 @@
 // Made by tools/generate from proto/google/protobuf/any.proto; do not edit.
 // swift-format-ignore-file
-internal import CMessages
+internal import CWireMessages
 internal import CProtobufC
 public import Units
 
@@ -162,12 +162,5 @@ extension Google.AnyMessage: @unsafe ProtobufCBacked {
     if !value.isEmpty {
       unsafe c.pointee.value = Writing.bytes(value)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("typeUrl", typeUrl)
-    writer.field("value", value)
-    writer.endObject()
   }
 }

@@ -1,6 +1,6 @@
 // Made by tools/generate from proto/google/protobuf/empty.proto; do not edit.
 // swift-format-ignore-file
-internal import CMessages
+internal import CWireMessages
 internal import CProtobufC
 public import Units
 
@@ -42,10 +42,5 @@ extension Empty: @unsafe ProtobufCBacked {
   @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe google__protobuf__empty__init(c)
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.endObject()
   }
 }

@@ -1,6 +1,6 @@
 // Made by tools/generate from proto/carillon/v1/workers.proto; do not edit.
 // swift-format-ignore-file
-internal import CMessages
+internal import CWireMessages
 internal import CProtobufC
 public import Units
 
@@ -1783,14 +1783,6 @@ extension HeldLease: @unsafe ProtobufCBacked {
     unsafe c.pointee.token = token
     unsafe c.pointee.ended = ended ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.field("token", token)
-    writer.field("ended", ended)
-    writer.endObject()
-  }
 }
 
 extension HandlerName: @unsafe ProtobufCBacked {
@@ -1835,15 +1827,6 @@ extension HandlerName: @unsafe ProtobufCBacked {
     if !bundle.isEmpty {
       unsafe c.pointee.bundle = Writing.bytes(bundle)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("version", version)
-    writer.field("module", module)
-    writer.field("bundle", bundle)
-    writer.endObject()
   }
 }
 
@@ -1954,27 +1937,6 @@ extension Hello: @unsafe ProtobufCBacked {
       unsafe c.pointee.capabilities = Writing.message(capabilities)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("version", version)
-    writer.field("queues", queues)
-    writer.field("handlers", handlers)
-    writer.field("capacity", capacity)
-    writer.field("labels", labels: labels)
-    writer.field("session", session)
-    writer.field("lastGrant", lastGrant)
-    writer.field("held", held)
-    writer.field("unanswered", unanswered)
-    writer.field("isolation", isolation)
-    writer.field("ttl", ttl)
-    writer.field("anyHandler", anyHandler)
-    writer.field("host", host)
-    writer.field("process", process)
-    writer.field("capabilities", capabilities)
-    writer.endObject()
-  }
 }
 
 extension Capabilities: @unsafe ProtobufCBacked {
@@ -2032,16 +1994,6 @@ extension Capabilities: @unsafe ProtobufCBacked {
     if let bootTime {
       unsafe c.pointee.boot_time = Writing.instant(bootTime)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("runtimes", runtimes)
-    writer.field("features", features)
-    writer.field("users", users)
-    writer.field("bootId", bootId)
-    writer.field("bootTime", bootTime)
-    writer.endObject()
   }
 }
 
@@ -2182,35 +2134,6 @@ extension Launch: @unsafe ProtobufCBacked {
       unsafe c.pointee.launch_id = Writing.bytes(launchId)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("command", command)
-    writer.field("shell", shell)
-    writer.field("input", input)
-    writer.field("environment", labels: environment)
-    writer.field("directory", directory)
-    writer.field("user", user)
-    writer.field("waitForBackground", waitForBackground)
-    writer.field("isolation", isolation)
-    writer.field("writablePaths", writablePaths)
-    writer.field("keepBackground", keepBackground)
-    writer.field("successExitCodes", successExitCodes)
-    writer.field("launcher", launcher)
-    writer.field("launcherOptions", labels: launcherOptions)
-    writer.field("idempotencyKey", idempotencyKey)
-    writer.field("reuse", reuse)
-    writer.field("jobId", jobId)
-    writer.field("parameterSchema", json: parameterSchema, contentType: "")
-    writer.field("flowParameterSchemas", flowParameterSchemas)
-    writer.field("workspace", workspace)
-    writer.field("sharedWorkspace", sharedWorkspace)
-    writer.field("collectOutputs", collectOutputs)
-    writer.field("inheritedValues", inheritedValues)
-    writer.field("outsideWorkspace", outsideWorkspace)
-    writer.field("launchId", launchId)
-    writer.endObject()
-  }
 }
 
 extension StopOrder: @unsafe ProtobufCBacked {
@@ -2261,15 +2184,6 @@ extension StopOrder: @unsafe ProtobufCBacked {
     unsafe c.pointee.takeover = takeover ? 1 : 0
     unsafe c.pointee.elsewhere = elsewhere ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("lease", lease)
-    writer.field("currentOptions", labels: currentOptions)
-    writer.field("takeover", takeover)
-    writer.field("elsewhere", elsewhere)
-    writer.endObject()
-  }
 }
 
 extension SharedWorkspace: @unsafe ProtobufCBacked {
@@ -2311,15 +2225,6 @@ extension SharedWorkspace: @unsafe ProtobufCBacked {
     unsafe c.pointee.must_exist = mustExist ? 1 : 0
     unsafe c.pointee.is_cleanup = isCleanup ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("id", id)
-    writer.field("run", run)
-    writer.field("mustExist", mustExist)
-    writer.field("isCleanup", isCleanup)
-    writer.endObject()
-  }
 }
 
 extension CheckWorkspacesRequest: @unsafe ProtobufCBacked {
@@ -2359,13 +2264,6 @@ extension CheckWorkspacesRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_runs = runs.count
       unsafe c.pointee.runs = Writing.all(runs)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("session", session)
-    writer.field("runs", runs)
-    writer.endObject()
   }
 }
 
@@ -2409,13 +2307,6 @@ extension CheckWorkspacesResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_completed_runs = completedRuns.count
       unsafe c.pointee.completed_runs = Writing.all(completedRuns)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("liveRuns", liveRuns)
-    writer.field("completedRuns", completedRuns)
-    writer.endObject()
   }
 }
 
@@ -2489,21 +2380,6 @@ extension Welcome: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_warnings = warnings.count
       unsafe c.pointee.warnings = Writing.all(warnings)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("session", session)
-    writer.field("ttl", ttl)
-    writer.field("node", node)
-    writer.field("leader", leader)
-    writer.field("stillHeld", stillHeld)
-    writer.field("epoch", epoch)
-    writer.field("killGrace", killGrace)
-    writer.field("draining", draining)
-    writer.field("capabilities", capabilities)
-    writer.field("warnings", warnings)
-    writer.endObject()
   }
 }
 
@@ -2733,60 +2609,6 @@ extension Lease: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.await_work = awaitWork ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.field("token", token)
-    writer.field("grant", grant)
-    writer.field("job", job)
-    writer.field("handler", handler)
-    writer.field("payload", json: payload, contentType: contentType)
-    writer.field("contentType", contentType)
-    writer.field("attempt", attempt)
-    writer.field("maxAttempts", maxAttempts)
-    writer.field("timeout", timeout)
-    writer.field("bundle", bundle)
-    writer.field("module", module)
-    writer.field("jobVersion", jobVersion)
-    writer.field("deadlineTime", deadlineTime)
-    writer.field("due", due)
-    writer.field("config", json: config, contentType: "")
-    writer.field("secrets", secrets)
-    writer.field("resources", resources)
-    writer.field("trace", trace)
-    writer.field("queue", queue)
-    writer.field("labels", labels: labels)
-    writer.field("lastOutcome", lastOutcome)
-    writer.field("lastError", lastError)
-    writer.field("killGrace", killGrace)
-    writer.field("progressTimeout", progressTimeout)
-    writer.field("origin", origin)
-    writer.field("requeuedFrom", requeuedFrom)
-    writer.field("logs", logs)
-    writer.field("event", event)
-    writer.field("parent", parent)
-    writer.field("children", children)
-    writer.field("handlerPath", handlerPath)
-    writer.field("schedule", schedule)
-    writer.field("correlation", correlation)
-    writer.field("withoutContact", withoutContact)
-    writer.field("launch", launch)
-    writer.field("masking", masking)
-    writer.field("childrenPageToken", childrenPageToken)
-    writer.field("step", step)
-    writer.field("host", host)
-    writer.field("item", json: item, contentType: "")
-    writer.field("runOutcome", runOutcome)
-    writer.field("run", run)
-    writer.field("uncountedAttempts", uncountedAttempts)
-    writer.field("maxResultBytes", maxResultBytes)
-    writer.field("startedBy", startedBy)
-    writer.field("startedByName", startedByName)
-    writer.field("maxOverrun", maxOverrun)
-    writer.field("awaitWork", awaitWork)
-    writer.endObject()
-  }
 }
 
 extension ChildResult: @unsafe ProtobufCBacked {
@@ -2852,22 +2674,6 @@ extension ChildResult: @unsafe ProtobufCBacked {
     unsafe c.pointee.item_number = itemNumber
     unsafe c.pointee.exit_code = exitCode
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.field("job", job)
-    writer.field("state", state)
-    writer.field("resultBytes", resultBytes)
-    writer.field("error", error)
-    writer.field("result", json: result, contentType: contentType)
-    writer.field("contentType", contentType)
-    writer.field("step", step)
-    writer.field("host", host)
-    writer.field("itemNumber", itemNumber)
-    writer.field("exitCode", exitCode)
-    writer.endObject()
-  }
 }
 
 extension ListChildResultsRequest: @unsafe ProtobufCBacked {
@@ -2911,15 +2717,6 @@ extension ListChildResultsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.page_token = Writing.bytes(pageToken)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("session", session)
-    writer.field("execution", execution)
-    writer.field("token", token)
-    writer.field("pageToken", pageToken)
-    writer.endObject()
-  }
 }
 
 extension ListChildResultsResponse: @unsafe ProtobufCBacked {
@@ -2959,13 +2756,6 @@ extension ListChildResultsResponse: @unsafe ProtobufCBacked {
     if !nextPageToken.isEmpty {
       unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("children", children)
-    writer.field("nextPageToken", nextPageToken)
-    writer.endObject()
   }
 }
 
@@ -3036,20 +2826,6 @@ extension Complete: @unsafe ProtobufCBacked {
     if !unreadable.isEmpty {
       unsafe c.pointee.unreadable = Writing.bytes(unreadable)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.field("token", token)
-    writer.field("result", json: result, contentType: contentType)
-    writer.field("contentType", contentType)
-    writer.field("events", events)
-    writer.field("enqueues", enqueues)
-    writer.field("report", report)
-    writer.field("exitCode", exitCode)
-    writer.field("unreadable", unreadable)
-    writer.endObject()
   }
 }
 
@@ -3156,34 +2932,6 @@ extension Fail: @unsafe ProtobufCBacked {
       unsafe c.pointee.unreadable = Writing.bytes(unreadable)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.field("token", token)
-    writer.field("error", error)
-    writer.field("outcome", outcome)
-    if let exitCode { writer.present("exitCode", exitCode) }
-    writer.field("signal", signal)
-    switch next {
-    case .retryAfter(let value):
-      writer.present("retryAfter", value)
-    case .final(let value):
-      writer.present("final", value)
-    case .snooze(let value):
-      writer.present("snooze", value)
-    case .hold(let value):
-      writer.present("hold", value)
-    case nil: break
-    }
-    writer.field("result", json: result, contentType: contentType)
-    writer.field("contentType", contentType)
-    writer.field("events", events)
-    writer.field("report", report)
-    writer.field("reason", reason)
-    writer.field("unreadable", unreadable)
-    writer.endObject()
-  }
 }
 
 extension Hold: @unsafe ProtobufCBacked {
@@ -3222,14 +2970,6 @@ extension Hold: @unsafe ProtobufCBacked {
     if let span {
       unsafe c.pointee.span = Writing.timeout(span)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("scope", scope)
-    writer.field("name", name)
-    writer.field("span", span)
-    writer.endObject()
   }
 }
 
@@ -3294,19 +3034,6 @@ extension AttemptReport: @unsafe ProtobufCBacked {
       }
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("duration", duration)
-    writer.field("cpuTime", cpuTime)
-    writer.field("peakMemoryBytes", peakMemoryBytes)
-    writer.field("unenforced", unenforced)
-    writer.field("logBytes", logBytes)
-    writer.field("logDroppedBytes", logDroppedBytes)
-    writer.field("noOutput", noOutput)
-    writer.field("outputs", labels: outputs)
-    writer.endObject()
-  }
 }
 
 extension LogChunk: @unsafe ProtobufCBacked {
@@ -3364,22 +3091,6 @@ extension LogChunk: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.standard_error = standardError ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.field("attempt", attempt)
-    writer.field("offset", offset)
-    writer.field("data", data)
-    writer.field("compression", compression)
-    writer.field("uncompressedBytes", uncompressedBytes)
-    writer.field("token", token)
-    writer.field("droppedBytes", droppedBytes)
-    writer.field("last", last)
-    writer.field("text", text)
-    writer.field("standardError", standardError)
-    writer.endObject()
-  }
 }
 
 extension LogLines: @unsafe ProtobufCBacked {
@@ -3415,12 +3126,6 @@ extension LogLines: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_lines = lines.count
       unsafe c.pointee.lines = Writing.messages(lines)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("lines", lines)
-    writer.endObject()
   }
 }
 
@@ -3460,14 +3165,6 @@ extension Extend: @unsafe ProtobufCBacked {
     if let by {
       unsafe c.pointee.by = Writing.timeout(by)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.field("token", token)
-    writer.field("by", by)
-    writer.endObject()
   }
 }
 
@@ -3513,16 +3210,6 @@ extension ProgressReport: @unsafe ProtobufCBacked {
     if !stopError.isEmpty {
       unsafe c.pointee.stop_error = Writing.bytes(stopError)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.field("token", token)
-    writer.field("percent", percent)
-    writer.field("message", message)
-    writer.field("stopError", stopError)
-    writer.endObject()
   }
 }
 
@@ -3614,36 +3301,6 @@ extension WorkRequest: @unsafe ProtobufCBacked {
     case nil: break
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("sequence", sequence)
-    writer.field("lastGrant", lastGrant)
-    switch message {
-    case .complete(let value):
-      writer.present("complete", value)
-    case .fail(let value):
-      writer.present("fail", value)
-    case .credit(let value):
-      writer.present("credit", value)
-    case .beat(let value):
-      writer.present("beat", value)
-    case .log(let value):
-      writer.present("log", value)
-    case .progress(let value):
-      writer.present("progress", value)
-    case .extend(let value):
-      writer.present("extend", value)
-    case .hello(let value):
-      writer.present("hello", value)
-    case .goodbye(let value):
-      writer.present("goodbye", value)
-    case .capabilities(let value):
-      writer.present("capabilities", value)
-    case nil: break
-    }
-    writer.endObject()
-  }
 }
 
 extension WorkRequest.Credit: @unsafe ProtobufCBacked {
@@ -3674,12 +3331,6 @@ extension WorkRequest.Credit: @unsafe ProtobufCBacked {
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__work_request__credit__init(c)
     unsafe c.pointee.count = count
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("count", count)
-    writer.endObject()
   }
 }
 
@@ -3721,13 +3372,6 @@ extension WorkRequest.Beat: @unsafe ProtobufCBacked {
       unsafe c.pointee.problem = Writing.bytes(problem)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("held", held)
-    writer.field("problem", problem)
-    writer.endObject()
-  }
 }
 
 extension WorkRequest.Goodbye: @unsafe ProtobufCBacked {
@@ -3767,13 +3411,6 @@ extension WorkRequest.Goodbye: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_returned = returned.count
       unsafe c.pointee.returned = Writing.messages(returned)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("reason", reason)
-    writer.field("returned", returned)
-    writer.endObject()
   }
 }
 
@@ -3840,26 +3477,6 @@ extension WorkResponse: @unsafe ProtobufCBacked {
     case nil: break
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    switch message {
-    case .lease(let value):
-      writer.present("lease", value)
-    case .results(let value):
-      writer.present("results", value)
-    case .beat(let value):
-      writer.present("beat", value)
-    case .cancel(let value):
-      writer.present("cancel", value)
-    case .welcome(let value):
-      writer.present("welcome", value)
-    case .drain(let value):
-      writer.present("drain", value)
-    case nil: break
-    }
-    writer.endObject()
-  }
 }
 
 extension WorkResponse.Cancel: @unsafe ProtobufCBacked {
@@ -3904,16 +3521,6 @@ extension WorkResponse.Cancel: @unsafe ProtobufCBacked {
       unsafe c.pointee.grace = Writing.timeout(grace)
     }
     unsafe c.pointee.void_ = void ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.field("token", token)
-    writer.field("reason", reason)
-    writer.field("grace", grace)
-    writer.field("void", void)
-    writer.endObject()
   }
 }
 
@@ -3961,15 +3568,6 @@ extension WorkResponse.Result: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.index = index
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("sequence", sequence)
-    writer.field("error", error)
-    writer.field("created", created)
-    writer.field("index", index)
-    writer.endObject()
-  }
 }
 
 extension WorkResponse.Results: @unsafe ProtobufCBacked {
@@ -4005,12 +3603,6 @@ extension WorkResponse.Results: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_results = results.count
       unsafe c.pointee.results = Writing.messages(results)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("results", results)
-    writer.endObject()
   }
 }
 
@@ -4058,15 +3650,6 @@ extension WorkResponse.Beat: @unsafe ProtobufCBacked {
       unsafe c.pointee.stops = Writing.messages(stops)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("confirmedSequence", confirmedSequence)
-    writer.field("capabilities", capabilities)
-    writer.field("machineVersion", machineVersion)
-    writer.field("stops", stops)
-    writer.endObject()
-  }
 }
 
 extension WorkResponse.Drain: @unsafe ProtobufCBacked {
@@ -4104,13 +3687,6 @@ extension WorkResponse.Drain: @unsafe ProtobufCBacked {
       unsafe c.pointee.note = Writing.bytes(note)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("deadlineTime", deadlineTime)
-    writer.field("note", note)
-    writer.endObject()
-  }
 }
 
 extension OpenSessionRequest: @unsafe ProtobufCBacked {
@@ -4146,12 +3722,6 @@ extension OpenSessionRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.hello = Writing.message(hello)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("hello", hello)
-    writer.endObject()
-  }
 }
 
 extension OpenSessionResponse: @unsafe ProtobufCBacked {
@@ -4186,12 +3756,6 @@ extension OpenSessionResponse: @unsafe ProtobufCBacked {
     if let welcome {
       unsafe c.pointee.welcome = Writing.message(welcome)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("welcome", welcome)
-    writer.endObject()
   }
 }
 
@@ -4234,14 +3798,6 @@ extension KeepAliveRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_held = held.count
       unsafe c.pointee.held = Writing.messages(held)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("session", session)
-    writer.field("lastGrant", lastGrant)
-    writer.field("held", held)
-    writer.endObject()
   }
 }
 
@@ -4288,14 +3844,6 @@ extension KeepAliveResponse: @unsafe ProtobufCBacked {
     if let drain {
       unsafe c.pointee.drain = Writing.message(drain)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("ttl", ttl)
-    writer.field("cancels", cancels)
-    writer.field("drain", drain)
-    writer.endObject()
   }
 }
 
@@ -4344,16 +3892,6 @@ extension LeaseExecutionsRequest: @unsafe ProtobufCBacked {
     if let wait {
       unsafe c.pointee.wait = Writing.timeout(wait)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("session", session)
-    writer.field("count", count)
-    writer.field("lastGrant", lastGrant)
-    writer.field("held", held)
-    writer.field("wait", wait)
-    writer.endObject()
   }
 }
 
@@ -4404,14 +3942,6 @@ extension LeaseExecutionsResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.drain = Writing.message(drain)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("leases", leases)
-    writer.field("cancels", cancels)
-    writer.field("drain", drain)
-    writer.endObject()
-  }
 }
 
 extension ExtendLeaseRequest: @unsafe ProtobufCBacked {
@@ -4453,14 +3983,6 @@ extension ExtendLeaseRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.extend = Writing.message(extend)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("session", session)
-    writer.field("lastGrant", lastGrant)
-    writer.field("extend", extend)
-    writer.endObject()
-  }
 }
 
 extension ExtendLeaseResponse: @unsafe ProtobufCBacked {
@@ -4493,12 +4015,6 @@ extension ExtendLeaseResponse: @unsafe ProtobufCBacked {
     if let deadlineTime {
       unsafe c.pointee.deadline_time = Writing.instant(deadlineTime)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("deadlineTime", deadlineTime)
-    writer.endObject()
   }
 }
 
@@ -4542,14 +4058,6 @@ extension CompleteExecutionRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.complete = Writing.message(complete)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("session", session)
-    writer.field("lastGrant", lastGrant)
-    writer.field("complete", complete)
-    writer.endObject()
-  }
 }
 
 extension CompleteExecutionResponse: @unsafe ProtobufCBacked {
@@ -4587,13 +4095,6 @@ extension CompleteExecutionResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_created = created.count
       unsafe c.pointee.created = Writing.all(created)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("state", state)
-    writer.field("created", created)
-    writer.endObject()
   }
 }
 
@@ -4636,14 +4137,6 @@ extension FailExecutionRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.fail = Writing.message(fail)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("session", session)
-    writer.field("lastGrant", lastGrant)
-    writer.field("fail", fail)
-    writer.endObject()
-  }
 }
 
 extension FailExecutionResponse: @unsafe ProtobufCBacked {
@@ -4678,13 +4171,6 @@ extension FailExecutionResponse: @unsafe ProtobufCBacked {
     if let nextAttemptTime {
       unsafe c.pointee.next_attempt_time = Writing.instant(nextAttemptTime)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("state", state)
-    writer.field("nextAttemptTime", nextAttemptTime)
-    writer.endObject()
   }
 }
 
@@ -4727,14 +4213,6 @@ extension AppendLogsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.chunk = Writing.message(chunk)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("session", session)
-    writer.field("lastGrant", lastGrant)
-    writer.field("chunk", chunk)
-    writer.endObject()
-  }
 }
 
 extension AppendLogsResponse: @unsafe ProtobufCBacked {
@@ -4767,13 +4245,6 @@ extension AppendLogsResponse: @unsafe ProtobufCBacked {
     unsafe carillon__v1__append_logs_response__init(c)
     unsafe c.pointee.next_offset = nextOffset
     unsafe c.pointee.full = full ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("nextOffset", nextOffset)
-    writer.field("full", full)
-    writer.endObject()
   }
 }
 
@@ -4816,14 +4287,6 @@ extension ReportProgressRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.progress = Writing.message(progress)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("session", session)
-    writer.field("lastGrant", lastGrant)
-    writer.field("progress", progress)
-    writer.endObject()
-  }
 }
 
 extension ReportProgressResponse: @unsafe ProtobufCBacked {
@@ -4854,12 +4317,6 @@ extension ReportProgressResponse: @unsafe ProtobufCBacked {
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__report_progress_response__init(c)
     unsafe c.pointee.cancelling = cancelling ? 1 : 0
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("cancelling", cancelling)
-    writer.endObject()
   }
 }
 
@@ -4913,16 +4370,6 @@ extension CloseSessionRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.crash = Writing.message(crash)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("session", session)
-    writer.field("lastGrant", lastGrant)
-    writer.field("returned", returned)
-    writer.field("reason", reason)
-    writer.field("crash", crash)
-    writer.endObject()
-  }
 }
 
 extension CrashReport: @unsafe ProtobufCBacked {
@@ -4970,16 +4417,6 @@ extension CrashReport: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_unstopped_tokens = unstoppedTokens.count
       unsafe c.pointee.unstopped_tokens = Writing.numbers(unstoppedTokens)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("evidence", evidence)
-    writer.field("name", name)
-    writer.field("host", host)
-    writer.field("process", process)
-    writer.field("unstoppedTokens", unstoppedTokens)
-    writer.endObject()
   }
 }
 
@@ -5107,32 +4544,6 @@ extension Worker: @unsafe ProtobufCBacked {
       unsafe c.pointee.problem = Writing.bytes(problem)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("name", name)
-    writer.field("id", id)
-    writer.field("version", version)
-    writer.field("state", state)
-    writer.field("softwareVersion", softwareVersion)
-    writer.field("queues", queues)
-    writer.field("handlers", handlers)
-    writer.field("capacity", capacity)
-    writer.field("busy", busy)
-    writer.field("leases", leases)
-    writer.field("seenTime", seenTime)
-    writer.field("isolation", isolation)
-    writer.field("drain", drain)
-    writer.field("createTime", createTime)
-    writer.field("labels", labels: labels)
-    writer.field("creator", creator)
-    writer.field("host", host)
-    writer.field("process", process)
-    writer.field("ttl", ttl)
-    writer.field("capabilities", capabilities)
-    writer.field("problem", problem)
-    writer.endObject()
-  }
 }
 
 extension ListWorkersRequest: @unsafe ProtobufCBacked {
@@ -5175,15 +4586,6 @@ extension ListWorkersRequest: @unsafe ProtobufCBacked {
     if !orderBy.isEmpty {
       unsafe c.pointee.order_by = Writing.bytes(orderBy)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("pageSize", pageSize)
-    writer.field("pageToken", pageToken)
-    writer.field("filter", filter)
-    writer.field("orderBy", orderBy)
-    writer.endObject()
   }
 }
 
@@ -5238,15 +4640,6 @@ extension ListWorkersResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.note = Writing.message(note)
     }
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("workers", workers)
-    writer.field("nextPageToken", nextPageToken)
-    writer.field("counts", counts)
-    writer.field("note", note)
-    writer.endObject()
-  }
 }
 
 extension GetWorkerRequest: @unsafe ProtobufCBacked {
@@ -5279,12 +4672,6 @@ extension GetWorkerRequest: @unsafe ProtobufCBacked {
     if !worker.isEmpty {
       unsafe c.pointee.worker = Writing.bytes(worker)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("worker", worker)
-    writer.endObject()
   }
 }
 
@@ -5329,15 +4716,6 @@ extension DrainWorkerRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.undo = undo ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("worker", worker)
-    writer.field("deadline", deadline)
-    writer.field("note", note)
-    writer.field("undo", undo)
-    writer.endObject()
-  }
 }
 
 extension InheritedValues: @unsafe ProtobufCBacked {
@@ -5374,13 +4752,6 @@ extension InheritedValues: @unsafe ProtobufCBacked {
     if !values.isEmpty {
       unsafe c.pointee.values = Writing.bytes(values)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("schema", json: schema, contentType: "")
-    writer.field("values", json: values, contentType: "")
-    writer.endObject()
   }
 }
 
@@ -5453,24 +4824,6 @@ extension ReportRunRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.no_output = noOutput ? 1 : 0
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
   }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("job", job)
-    writer.field("runId", runId)
-    writer.field("host", host)
-    writer.field("startTime", startTime)
-    writer.field("duration", duration)
-    writer.field("exitCode", exitCode)
-    writer.field("signal", signal)
-    writer.field("lost", lost)
-    writer.field("error", error)
-    writer.field("log", log)
-    writer.field("logText", logText)
-    writer.field("noOutput", noOutput)
-    writer.field("validateOnly", validateOnly)
-    writer.endObject()
-  }
 }
 
 extension ReportRunResponse: @unsafe ProtobufCBacked {
@@ -5503,11 +4856,5 @@ extension ReportRunResponse: @unsafe ProtobufCBacked {
     if !execution.isEmpty {
       unsafe c.pointee.execution = Writing.bytes(execution)
     }
-  }
-
-  public func write(to writer: inout JSONWriter) {
-    writer.beginObject()
-    writer.field("execution", execution)
-    writer.endObject()
   }
 }

@@ -3,8 +3,8 @@ public import Units
 /// A job's parameters: the top-level properties of its payload schema that have `"x-variable": true`
 /// (see docs/guides/parameters.md).
 ///
-/// Apply uses this file from machine version 10 on, so its results must not change. Validation, which
-/// may change, is in the module `JSONSchema`.
+/// Apply uses this file, so its results must not change. Validation, which may change, is in the
+/// module `JSONSchema`.
 public struct JobParameters: Hashable, Sendable {
   public static let mark = "x-variable"
   public static let maxCount = 64

@@ -1,4 +1,4 @@
-internal import CMessages
+internal import CWireMessages
 public import Units
 
 /// Limits on the number of fields in a request, which are checked before it is decoded. Decoding,

@@ -1,4 +1,4 @@
-internal import CMessages
+internal import CWireMessages
 internal import Units
 
 /// Removes the fields of a message that a machine version does not store. It copies the bytes only
@@ -18,7 +18,6 @@ struct FieldFilter {
   private func isDropped(_ rule: carillon_field_rule) -> Bool {
     if dropsNewerOnly {
       return rule.since > version && rule.since < UInt16(CARILLON_SINCE_UNKNOWN)
-        && !rule.has(CARILLON_FIELD_IN_FIRST_RELEASE)
     }
     return rule.since > version || rule.has(CARILLON_FIELD_WORDING)
   }

@@ -1,9 +1,9 @@
-internal import CMessages
+internal import CWireMessages
 public import Units
 
 /// Describes which fields of a message, at any depth, each machine version supports. The rules come
-/// from the options `since`, `until`, `value_since`, `wording` and `output_only` in `proto/`. They
-/// work on the encoded bytes, so nothing has to be decoded.
+/// from options in `proto/`, such as `since`, `until` and `not_stored`. A field without an option
+/// is supported at every version. The rules work on the encoded bytes, so nothing has to be decoded.
 ///
 /// Bytes that are not a valid message are left unchanged, and are reported as malformed.
 public struct MessageRules: Hashable, Sendable {
@@ -16,18 +16,13 @@ public struct MessageRules: Hashable, Sendable {
   /// Returns up to `limit` fields and enum values that are set but that `version` does not support,
   /// in the order of the bytes. For an update with a mask, only the fields in the mask are checked,
   /// and a deleted field in the mask is reported even if it is not set.
-  ///
-  /// - Parameter countsUnknown: Whether fields that this build does not know are reported too.
   public func unsupportedFields(
-    in bytes: Bytes, at version: UInt32, limit: Int = 20, countsUnknown: Bool = true
+    in bytes: Bytes, at version: UInt32, limit: Int = 20
   ) -> [UnsupportedField] {
     guard place != 0 else { return [] }
-    var search = UnsupportedFieldSearch(
-      version: version, limit: limit, countsUnknown: countsUnknown)
+    var search = UnsupportedFieldSearch(version: version, limit: limit)
     search.checkMessage(in: bytes.span, 0..<bytes.count, place, only: .max, depth: 1)
-    if search.isMalformed {
-      return countsUnknown ? [UnsupportedField(path: "", cause: .malformed)] : []
-    }
+    if search.isMalformed { return [UnsupportedField(path: "", cause: .malformed)] }
     guard let mask = UpdateMask(of: place, in: bytes.span) else { return search.found }
     if !search.found.isEmpty {
       search.found = []

@@ -1,4 +1,4 @@
-internal import CMessages
+internal import CWireMessages
 public import Units
 
 /// A map in a request that has too many entries.

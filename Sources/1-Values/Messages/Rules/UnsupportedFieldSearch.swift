@@ -1,4 +1,4 @@
-internal import CMessages
+internal import CWireMessages
 internal import Units
 
 /// Finds fields that a version does not support. A supported field costs one step and one table
@@ -6,15 +6,13 @@ internal import Units
 struct UnsupportedFieldSearch {
   let version: UInt16
   let limit: Int
-  let countsUnknown: Bool
   var mask: UpdateMask?
   var found: [UnsupportedField] = []
   private(set) var isMalformed = false
 
-  init(version: UInt32, limit: Int, countsUnknown: Bool) {
+  init(version: UInt32, limit: Int) {
     self.version = MessageRules.comparable(version)
     self.limit = limit
-    self.countsUnknown = countsUnknown
   }
 
   /// - Parameter only: A bit set of the field numbers to check in this message.
@@ -55,7 +53,6 @@ struct UnsupportedFieldSearch {
     _ rule: carillon_field_rule, _ cursor: FieldCursor, in bytes: Span<UInt8>, _ message: UInt16
   ) {
     if rule.since == CARILLON_SINCE_UNKNOWN {
-      guard countsUnknown else { return }
       found.append(UnsupportedField(path: "field \(cursor.number)", cause: .unknown))
       return
     }
@@ -95,7 +92,6 @@ struct UnsupportedFieldSearch {
     _ value: UInt64, _ since: UInt16, _ rule: carillon_field_rule, _ cursor: FieldCursor,
     in bytes: Span<UInt8>, _ message: UInt16
   ) {
-    if since == CARILLON_SINCE_UNKNOWN && !countsUnknown { return }
     if isReplaced(rule, cursor, in: bytes, message) { return }
     found.append(
       UnsupportedField(

@@ -1,4 +1,4 @@
-internal import CMessages
+internal import CWireMessages
 internal import Units
 
 /// The fields of a resource that an update changes. All other fields are ignored, whatever they

@@ -64,7 +64,7 @@ struct CrontabTimes {
     }
     if text == "@reboot" { return }
     do throws(CronError) {
-      let parsed = try Recurrence(checking: text, anchor: .epoch, allowsWraparound: true)
+      let parsed = try Recurrence(checking: text, anchor: .epoch)
       if !notes.isEmpty, !text.contains("H") {
         notes[notes.count - 1] += "; the job runs \(parsed.words)"
       }

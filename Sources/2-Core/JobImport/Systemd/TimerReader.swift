@@ -139,7 +139,7 @@ private struct TimerReader {
       ? "\(seconds / 3_600)h" : seconds % 60 == 0 ? "\(seconds / 60)m" : "\(seconds)s"
     var schedule = Schedule("@every \(duration)", in: options.zone)
     do {
-      _ = try Recurrence(checking: schedule.expression, anchor: .epoch, allowsWraparound: true)
+      _ = try Recurrence(checking: schedule.expression, anchor: .epoch)
     } catch {
       throw Unimportable(error.message)
     }

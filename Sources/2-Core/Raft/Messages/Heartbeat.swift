@@ -47,6 +47,8 @@ public struct HeartbeatResponse: Hashable, Sendable {
   /// How full the follower's disk is; also set and read by the replica.
   public var disk: DiskLevel
   public var health = NodeHealth()
+  /// The index of the follower's state, if it waits for a converted one. The replica sets and reads it.
+  public var stalledAt: LogIndex?
   public var report: FollowerReport
 
   public init(

@@ -27,7 +27,7 @@ extension Raft {
     // The log has the entry but is damaged, and there may be no other way to restore the missing
     // bodies.
     let needsRepair = damage.first.map { $0 <= index } ?? false
-    guard !isHeld || needsRepair else {
+    guard !isHeld || needsRepair || needsState && index > appliedIndex else {
       if index > commitIndex {
         matched = max(matched, index)
         advanceCommit(to: index)

@@ -112,6 +112,11 @@ public enum ReplicaEffect: Sendable {
   /// ignored. If `keepsLog` is true, the log contains the position and is compacted up to it
   /// instead of being reset.
   case install(ReceivedSnapshotID, SnapshotMeta, keepsLog: Bool)
+  /// Convert a copy of the store with the log up to this entry, discard it, and report
+  /// `conversionTried`. If the conversion fails, stop the node.
+  case tryConversion(through: LogIndex, Term)
+  /// Convert in the same way, replace the store with the result as for `install`, and report `converted`.
+  case convert(through: LogIndex)
   /// Delete the received snapshot.
   case dropSnapshot(ReceivedSnapshotID)
 

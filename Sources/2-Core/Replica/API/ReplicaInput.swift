@@ -134,6 +134,12 @@ public enum ReplicaInput: Sendable {
   /// The snapshot is durably installed, and the state was loaded from its store. The case is
   /// indirect because otherwise every input would be as large as the state machine.
   indirect case snapshotInstalled(LogPosition, StateMachine)
+  /// The trial of a conversion has succeeded, and the last batch had this timestamp.
+  case conversionTried(Term, Instant)
+  /// The converted state is durably installed, and was loaded from its store.
+  indirect case converted(StateMachine)
+  /// The node is about to stop. See `Replica.isAtRest`.
+  case stop
 }
 
 /// An entry with its payload.

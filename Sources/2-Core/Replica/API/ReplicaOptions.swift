@@ -1,4 +1,5 @@
 public import Raft
+import StateMachine
 public import Units
 
 /// The identity of this node.
@@ -95,6 +96,8 @@ public struct ReplicaLimits: Hashable, Sendable {
   /// Whether the machine version of an existing cluster rises only just after
   /// `ReplicaInput.consentToRaise`.
   public var awaitsConsentToRaise = false
+  /// The machine version of a new cluster. Only tests lower it, to `oldestVersion`.
+  package var foundingVersion = StateMachine.newestVersion
 
   public init() {}
 

@@ -89,8 +89,8 @@ struct Proposals: Sendable {
   /// Until this time, only one entry of the bulk lane may be in flight, because every other command
   /// has to wait behind such entries. This costs an import about a tenth of its throughput.
   var bulkYieldsUntil = Monotonic.zero
-  /// The lane of the batch that is being offered to Raft.
-  var offered = Lane.ordinary
+  /// The lane of the batch that is being offered to Raft, or nil if it is in none.
+  var offered: Lane?
   var proposed: Deque<ProposedEntry> = []
   /// The responses to applied commands whose executions do not all exist yet.
   var held: [HeldAnswer] = []

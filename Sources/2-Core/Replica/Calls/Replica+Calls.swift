@@ -137,7 +137,7 @@ extension Replica {
 
   mutating func accepted(_ id: ProposalID, _ position: LogPosition) {
     if membershipAccepted(id, position) { return }
-    proposals.accept(proposals.offered, at: position)
+    if let lane = proposals.offered { proposals.accept(lane, at: position) }
   }
 
   mutating func rejected(_ id: ProposalID, _ why: Rejection) { membershipRejected(id, why) }

@@ -81,7 +81,10 @@ extension Replica {
     let (bytes, entries) = (missingBytes(catchUp), machine.index.distance(from: catchUp.index))
     guard catchUp.index >= raft.base.index, bytes <= space.spare.rawValue else { return false }
     // From here on, the usual tail of the log is enough.
-    if peer.replication == .replicate, entries <= tail.entries / 2, bytes <= tail.bytes / 2 {
+    let isStalled = leadership.progress.followers[peer.id]?.stalledAt != nil
+    if peer.replication == .replicate, !isStalled, entries <= tail.entries / 2,
+      bytes <= tail.bytes / 2
+    {
       return false
     }
     // A silent member may be restarting. It gets as much time as it would cost to start again.

@@ -126,6 +126,7 @@ extension Replica {
     }
     if position != nil {
       leadership.snapshotArrived(at: peer)
+      leadership.progress.followers[peer]?.snapshotArrivedAt = now
     } else if isLeader {
       leadership.snapshotFailed(to: peer, at: now)
       leadership.catchUps.removeAll { $0.peer == peer }
@@ -165,19 +166,24 @@ extension Replica {
     precondition(
       machine.index == position.index && machine.term == position.term,
       "the snapshot at \(position) holds the state at \(machine.index)/\(machine.term)")
+    replaceState(with: machine)
+    if position.index > committed.index { committed = position }
+    if !snapshots.keepsLog { log.window.reset(next: position.index.next()) }
+    raftStep(.snapshotInstalled(position))
+  }
+
+  mutating func replaceState(with machine: StateMachine) {
     snapshots.isInstalling = false
     let state = self.machine.mutations
     self.machine = machine
     self.machine.mutations = state
-    if position.index > committed.index { committed = position }
+    isStalled = machine.needsConversion
     if !mutations.contains(.keepsOldChanges) { overlay.removeAll() }
     let number = store.number
-    store = StoreProgress(index: position.index)
+    store = StoreProgress(index: machine.index)
     store.number = number
-    if !snapshots.keepsLog { log.window.reset(next: position.index.next()) }
     log.forgetReplay()
     digests.removeAll()
     digests.freezesAt = nil
-    raftStep(.snapshotInstalled(position))
   }
 }

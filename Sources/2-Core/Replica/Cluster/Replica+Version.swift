@@ -22,7 +22,7 @@ extension Replica {
   }
 
   /// Returns the newest version that a member supports, or nil if it has not declared one.
-  private func knownVersion(of node: NodeID) -> UInt32? {
+  func knownVersion(of node: NodeID) -> UInt32? {
     node == identity.node
       ? machine.knownVersion : knownVersions.first { $0.node == node }?.version
   }
@@ -51,7 +51,7 @@ extension Replica {
       !digests.isDisputed, leadership.membership == nil, !members.isJoint,
       raft.configuration.index <= raft.commitIndex
     else { return }
-    if limits.awaitsConsentToRaise, machine.version > StateMachine.firstVersion {
+    if limits.awaitsConsentToRaise {
       guard let consent = leadership.consent, now - consent < .seconds(5) else { return }
     }
     var common = machine.knownVersion

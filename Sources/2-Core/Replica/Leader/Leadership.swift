@@ -14,6 +14,7 @@ struct Leadership: Sendable {
   private(set) var since = Monotonic.zero
   /// Whether the first entry of the term is applied.
   var isReady = false
+  var preparation = Preparation.none
   var progress = LeaderProgress()
 
   // Time.

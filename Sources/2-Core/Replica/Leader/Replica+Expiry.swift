@@ -87,7 +87,7 @@ extension Replica {
       // The first command does not revoke a lease yet. It only records the silence, so that a
       // notification can be sent.
       if overdue >= shortest
-        || machine.version.follows(.silentSessions) && !machine.isSilent(session: session)
+        || !machine.isSilent(session: session)
       {
         command.overdue = max(overdue, .microseconds(1))
         expired.append(command)

@@ -82,7 +82,7 @@ extension Replica {
   mutating func lead() {
     readClock()
     updateCommonDiskLevel()
-    guard isReady else { return }
+    guard isReady else { return prepareState() }
     continueMembershipChange()
     raiseVersion()
     handOverIfClockIsOff()

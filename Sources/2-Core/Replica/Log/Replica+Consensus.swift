@@ -36,6 +36,7 @@ extension Replica {
         leadership.recordDiskLevel(response.disk, of: message.from)
         leadership.recordAnswer(from: message.from, sentAt: response.sentAt)
         leadership.progress.followers[message.from, default: .init()].record(response)
+        sendState(to: message.from, ifStalled: response)
       }
       if response.clock != .epoch, message.term == raft.term {
         leadership.clock.record(response, of: message.from, now: now)
@@ -92,6 +93,7 @@ extension Replica {
       (response.clock, response.systemClock) = (clock, systemClock)
       response.disk = space.level
       response.health = progress.health
+      if isStalled, !snapshots.isInstalling { response.stalledAt = machine.index }
       var message = message
       message.body = .heartbeatResponse(response)
       effects.append(.send(message, payloads: []))

@@ -73,6 +73,9 @@ struct LeaderProgress: Sendable {
     var health: NodeHealth?
     /// The follower has received the entries up to this index, but may still be syncing them.
     var received = LogIndex.zero
+    /// The index of its state, while it waits for a converted one.
+    var stalledAt: LogIndex?
+    var snapshotArrivedAt = Monotonic.zero
     /// Whether its last pulse came from within a long turn.
     var isBusy = false
     /// Its match index at the last sample.
@@ -83,7 +86,7 @@ struct LeaderProgress: Sendable {
     var syncTime = TimeSpan.zero
 
     mutating func record(_ response: HeartbeatResponse) {
-      (health, received) = (response.health, response.matched)
+      (health, received, stalledAt) = (response.health, response.matched, response.stalledAt)
     }
   }
 

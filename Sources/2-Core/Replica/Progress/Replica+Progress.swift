@@ -95,7 +95,7 @@ extension Replica {
 
   /// Whether apply waits for a reason that has its own remedy and its own report.
   private var isOutOfService: Bool {
-    raft.isInstalling || raft.firstDamaged != nil || digests.divergence != nil
+    raft.isInstalling || isStalled || raft.firstDamaged != nil || digests.divergence != nil
   }
 
   /// Returns the kind of operation that has waited for `timeout`. Operations that sync get more time on

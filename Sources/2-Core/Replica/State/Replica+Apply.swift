@@ -6,6 +6,11 @@ import Units
 /// effects.
 extension Replica {
   mutating func applyCommitted() {
+    // A stalled node may follow a leader of the previous release for days.
+    guard !isStalled else {
+      return log.window.evict(
+        to: Int(limits.windowBytes.rawValue), upTo: min(committed.index, raft.persistedIndex))
+    }
     guard machine.index < committed.index, !snapshots.isInstalling, digests.freezesAt == nil
     else { return }
     var budget = limits.applyCommands
@@ -25,7 +30,9 @@ extension Replica {
     if log.window.bytes > limits.backlogBytes, !isLeader {
       log.window.evict(to: limits.backlogBytes, upTo: min(committed.index, raft.persistedIndex))
     }
-    if isLeader, !leadership.isReady, machine.index >= leadership.noop { becameReady() }
+    if isLeader, !leadership.isReady, machine.index >= leadership.noop, machine.isFounded {
+      becameReady()
+    }
   }
 
   /// Applies the next entry. Returns false if apply has to stop, because the entry's payload must
@@ -43,6 +50,13 @@ extension Replica {
       return true
     }
     guard let payload = payloadToApply(header) else { return false }
+    isStalled = machine.needsConversion(toApply: payload)
+    if isStalled, mutations.contains(.passesBarriers), machine.isFounded {
+      isStalled = false
+      machine.advance(index: index, term: header.term)
+      return true
+    }
+    guard !isStalled else { return false }
     let entry = removeProposed(header)
     output.wantsAnswers = entry?.hasCallers ?? false
     let isAuthor = authored?.includes(header.term) == true

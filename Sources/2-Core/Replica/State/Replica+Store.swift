@@ -28,6 +28,8 @@ struct StoreProgress: Sendable {
   /// The end of the log at startup. Entries up to this index are replayed.
   let replayEnd: LogIndex
   var isCompacting = false
+  /// Whether the node is about to stop, so that it proposes nothing more and writes all that it applies.
+  var isClosing = false
   /// The last entry that changed access control. It is flushed immediately, because a node that
   /// restarts without a leader serves its flushed state, in which a revoked token would be valid
   /// again.
@@ -50,10 +52,19 @@ extension Replica {
     if isFlushDue { flush() }
   }
 
+  /// Whether the store has everything that this node can apply, so that a start has nothing to replay.
+  package var isAtRest: Bool {
+    guard !isStalled, digests.divergence == nil else { return true }
+    // A leader waits for its last entries as long as a majority responds.
+    let commits =
+      isLeader && raft.isQuorum(raft.peers.filter(\.isActive).map(\.id) + [identity.node])
+    return store.writing == nil && store.requestedIndex == (commits ? raft.last : committed).index
+  }
+
   private var isWriteDue: Bool {
     // Write before a flush, or the flush would be due again at once.
     if isFlushDue && store.requestedIndex < machine.index { return true }
-    if wantsSmallWrite { return true }
+    if wantsSmallWrite || store.isClosing && store.requestedIndex < machine.index { return true }
     return overlay.count >= limits.overlayChanges
       || overlay.bytes >= Int(limits.overlayBytes.rawValue)
       || !overlay.isEmpty && now >= (store.dirtySince ?? now) + limits.overlayAge
@@ -141,7 +152,8 @@ extension Replica {
 
   /// Compacts the flushed part of the log, except for a tail for members that lag.
   mutating func compactLog() {
-    guard !store.isCompacting else { return }
+    // A conversion reads the log from an earlier copy of the store.
+    guard !store.isCompacting, !isStalled else { return }
     var index = store.flushedIndex
     for catchUp in leadership.catchUps { index = min(index, catchUp.index) }
     if mutations.contains(.compactsUnflushed) { index = min(machine.index, raft.persistedIndex) }

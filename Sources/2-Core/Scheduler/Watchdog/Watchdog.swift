@@ -48,7 +48,7 @@ public struct Watchdog: Sendable {
   /// Examines the next slice of jobs. Returns a command if any of their verdicts has changed. The
   /// command must be applied before the next call.
   public mutating func examine(_ machine: StateMachine, at now: Instant) -> Command? {
-    guard machine.version.follows(.watchdog), machine.heldSince == nil else {
+    guard machine.heldSince == nil else {
       cursor = .none
       return nil
     }

@@ -60,7 +60,7 @@ extension Job {
   var hasValidSteps: Bool {
     let version = VersionRule.oneSetOfDefaults.since.rawValue
     do {
-      try FlowCheck.steps(of: self, "steps", at: version)
+      try FlowCheck.steps(of: self, "steps")
       try FlowCheck.stepSettings(of: self, "steps", at: version)
       return true
     } catch { return false }

@@ -9,87 +9,86 @@ public import Units
 /// that version from that entry on. The version never decreases, and a build that does not know the
 /// current version cannot take part in the cluster.
 ///
-/// The behavior of a released version never changes. Versions 1 and 2 are implemented in
-/// `Version2`, where an edit must not change anything that is stored or answered. A later version
-/// may change until a build that knows it is released. After that, the next change takes the next
-/// number, and a `VersionRule` guards the change wherever it is applied or encoded. A new command
-/// kind, record or field is proposed only after the cluster has reached its version.
+/// A build applies its own version and the previous one, whose behavior never changes. A `VersionRule`
+/// guards each difference between the two. A new command kind, record or field is proposed only after the
+/// cluster has reached its version. Older data passes through `Converter`.
 public enum MachineVersion: UInt32, Sendable, CaseIterable {
-  /// Every build knows this version, and a new cluster starts with it.
-  case v1 = 1
-  /// Attempts record how they ended, so that a repeated report can be answered.
-  case v2
-  /// `VersionRule` lists what each of these versions changed.
-  case v3, v4, v5, v6, v7, v8, v9, v10, v11, v12, v13
+  case v12 = 12
+  case v13
 
-  /// The release whose newest version this is. It freezes this version and all earlier ones.
-  public var release: String? {
-    switch self {
-    case .v2: "0.1.0"
-    case .v8: "0.2.0"
-    case .v9: "0.3.0"
-    case .v10: "0.4.0"
-    case .v11: "0.5.0"
-    case .v12: "0.6.0"
-    case .v1, .v3, .v4, .v5, .v6, .v7, .v13: nil
-    }
-  }
+  /// Maps the newest machine version of each release to that release.
+  public static let releases: [UInt32: String] = [
+    2: "0.1.0", 8: "0.2.0", 9: "0.3.0", 10: "0.4.0", 11: "0.5.0", 12: "0.6.0",
+  ]
+
+  /// The release that froze this version, or nil if it may still change.
+  public var release: String? { MachineVersion.releases[rawValue] }
 
   // The cluster's version is a plain number, because a log may contain a version that this build
   // does not know.
 
+  /// What the oldest version has is always there, also while earlier data is converted.
   @inlinable
   public static func >= (version: UInt32, since: MachineVersion) -> Bool {
-    version >= since.rawValue
+    version >= since.rawValue || since == .v12
   }
-
-  @inlinable
-  public static func < (version: UInt32, since: MachineVersion) -> Bool { version < since.rawValue }
 }
 
 extension StateMachine {
-  public static let firstVersion = MachineVersion.v1.rawValue
+  /// The version of an empty state. A cluster's first command raises it.
+  public static let firstVersion: UInt32 = 1
   /// The newest version that this build knows.
   public static let newestVersion = MachineVersion.v13.rawValue
+  /// The oldest version that this build applies.
+  public static let oldestVersion = newestVersion - 1
+
+  /// Whether the cluster's first command has been applied.
+  public var isFounded: Bool { version > StateMachine.firstVersion || time > .epoch }
+
+  /// Whether an earlier release wrote this state, so that only `Converter` can continue it.
+  public var needsConversion: Bool { version < StateMachine.oldestVersion && isFounded }
+
+  /// Returns whether only `Converter` can apply the next entry, which has this batch.
+  public func needsConversion(toApply batch: Bytes) -> Bool {
+    guard version < StateMachine.oldestVersion else {
+      return CommandBatchReader.firstKind(in: batch) == CommandKind.convert.rawValue
+    }
+    guard !isFounded, var reader = CommandBatchReader(batch), let first = reader.next(),
+      first.kind == CommandKind.raiseVersion.rawValue
+    else { return true }
+    return RaiseVersionCommand(first.body)?.version ?? 0 < StateMachine.oldestVersion
+  }
 
   mutating func raiseVersion(
-    _ command: RaiseVersionCommand, _ invocation: Invocation, _ output: inout ApplyOutput
+    to new: UInt32, _ invocation: Invocation, _ output: inout ApplyOutput
   ) -> CommandOutcome {
-    guard command.version > version else { return .success([]) }
-    guard command.version <= knownVersion else {
-      output.unknown = .version(command.version, source: invocation.principal)
+    guard new > version else { return .success([]) }
+    guard new <= knownVersion else {
+      output.unknown = .version(new, source: invocation.principal)
       return .success([])
     }
-    let earlier = version
-    func begins(_ rule: VersionRule) -> Bool {
-      !earlier.follows(rule) && command.version.follows(rule)
-    }
-    if begins(.executionIndex) {
+    if version == StateMachine.firstVersion {
       searchIndex.since = RecordID(index: index.next(), position: 0)
+      storeDefaults(at: new, &output)
     }
-    // Every release raises the version when it founds a cluster, so only a new cluster has the first one.
-    if earlier == StateMachine.firstVersion, begins(.keyFingerprints),
-      settings.idempotencyKeys == MachineSettings().idempotencyKeys
-    {
-      settings.idempotencyKeys = MachineSettings.defaults(at: command.version).idempotencyKeys
-      output.put(Keys.key(.setting), settings.encoded())
+    let earlier = version
+    version = new
+    if !earlier.follows(.oneSetOfDefaults), new.follows(.oneSetOfDefaults) {
+      migrateToVersion13(invocation, &output)
     }
-    if earlier == StateMachine.firstVersion, begins(.scheduledDeadLetters) {
-      settings.scheduledDeadLetters =
-        MachineSettings.defaults(at: command.version).scheduledDeadLetters
-      output.put(Keys.key(.setting), settings.encoded())
-    }
-    version = command.version
-    if begins(.fixedRuns) { fixEarlierRuns(&output) }
-    if begins(.incidents) { inheritAlerts(&output) }
-    if begins(.watchdog) { restartWatchdog(&output) }
-    if begins(.leaderDecidesAlerts) {
-      checkSoon(sources: notificationState.incidents.sources.keys, &output)
-    }
-    if begins(.oneHostPerMachine) { uniteMachines(&output) }
-    if begins(.oneSetOfDefaults) { migrateToVersion13(invocation, &output) }
-    versionSource = version.follows(.storedVersionSource) ? invocation.principal : ""
+    versionSource = invocation.principal
     return .success([])
+  }
+
+  /// Gives a new cluster the defaults that an upgraded one does not get.
+  private mutating func storeDefaults(at version: UInt32, _ output: inout ApplyOutput) {
+    let defaults = MachineSettings.defaults(at: version)
+    if settings.idempotencyKeys == MachineSettings().idempotencyKeys {
+      settings.idempotencyKeys = defaults.idempotencyKeys
+      output.put(Keys.key(.setting), settings.encoded())
+    }
+    settings.scheduledDeadLetters = defaults.scheduledDeadLetters
+    output.put(Keys.key(.setting), settings.encoded())
   }
 
   /// The version that is included in the digest. The digest omits version 1.

@@ -1,4 +1,4 @@
-internal import APISchema
+internal import MessageSchema
 package import Messages
 
 /// A view of a message of `Schema.api`: the fields that a request may set, by the kind of value that
@@ -66,7 +66,7 @@ package struct MessageType: Sendable {
     MessageType(declared: Schema.api.messages[$0])
   }
 
-  private init(declared: APISchema.MessageType) {
+  private init(declared: MessageSchema.MessageType) {
     name = declared.name
     for field in declared.declaredFields {
       guard field.isWritable else {
@@ -101,7 +101,7 @@ package struct MessageType: Sendable {
     return MessageType(named: name)[String(parts[1])]
   }
 
-  private static func kind(of field: APISchema.Field) -> Field.Kind {
+  private static func kind(of field: MessageSchema.Field) -> Field.Kind {
     let isList = field.options.isRepeated
     if let name = Schema.api.typeName(of: field) {
       return isList ? .list(of: name) : .message(name)

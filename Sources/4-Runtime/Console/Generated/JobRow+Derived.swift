@@ -1,7 +1,7 @@
 // Made by tools/generate from proto/; do not edit.
 // swift-format-ignore-file
 
-import APISchema
+import MessageSchema
 import Messages
 import Units
 

@@ -1,4 +1,4 @@
-import APISchema
+import MessageSchema
 import Messages
 
 /// Converts the names of the API (enum values, field paths and methods) to the words that pages show.

@@ -1,5 +1,6 @@
-import APISchema
 import Client
+import MessageSchema
+import Messages
 import Units
 
 /// Formats the responses of a stream as server-sent events or as lines of JSON.
@@ -32,7 +33,7 @@ struct EventFormat {
 
   func text(of items: [ResumingStream.Item]) -> Bytes {
     let hasOwnPosition = type["position"] != nil
-    var writer = AnswerWriter(.api)
+    var writer = MessageWriter(.api)
     for item in items {
       if isEventStream {
         if let position = item.position { writer.output.put(text: "id: \(position)\n") }

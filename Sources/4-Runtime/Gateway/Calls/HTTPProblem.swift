@@ -1,8 +1,8 @@
-import APISchema
 import Client
 import GRPC
 package import HTTPTypes
 import HummingbirdCore
+import MessageSchema
 package import Messages
 import NIOCore
 import Units
@@ -99,7 +99,7 @@ package struct HTTPProblem: Error {
   }
 
   var json: Bytes {
-    var writer = AnswerWriter(.api)
+    var writer = MessageWriter(.api)
     let name = Status.Code(rawValue: failure.code.rawValue)?.name ?? "UNKNOWN"
     writer.output.put(text: #"{"error":{"code":\#(status.code),"status":"\#(name)","message":"#)
     writer.output.string(failure.message)

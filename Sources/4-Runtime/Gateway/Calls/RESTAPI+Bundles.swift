@@ -1,6 +1,7 @@
 import Client
 import HTTPTypes
 import HummingbirdCore
+import MessageSchema
 import Messages
 import NIOCore
 import Units
@@ -34,7 +35,7 @@ extension RESTAPI {
     if !request.headers.contains(.timeout) { options.timeout = NodeAccess.uploadTime }
     let (answer, isWanted) = try await node.upload(request.body, as: next, options)
     return Response(
-      json: AnswerWriter.json(answer, as: call.route.response, in: schema),
+      json: MessageWriter.json(answer, as: call.route.response, in: schema),
       headers: isWanted ? [:] : [.connection: "close"])
   }
 

@@ -1,7 +1,7 @@
-import APISchema
 import Client
 import HTTPTypes
 import HummingbirdCore
+import MessageSchema
 import Messages
 import Units
 
@@ -70,7 +70,7 @@ extension RESTAPI {
     let options = try CallOptions(passing: headers, isRead: true)
     do {
       let answer = try await node.unary(route.method, builder.encoded(), options).message
-      let json = AnswerWriter.json(answer, as: route.response, in: schema)
+      let json = MessageWriter.json(answer, as: route.response, in: schema)
       let version = route.version.map { WireView(answer).number($0.number) } ?? 0
       return (try JSONSlice(validating: json), version)
     } catch let problem as HTTPProblem where problem.failure.code == .notFound {

@@ -1,5 +1,5 @@
-import APISchema
 import HTTPTypes
+import MessageSchema
 import Messages
 import Units
 

@@ -1,8 +1,8 @@
-import APISchema
 import Client
 import GRPC
 package import HTTPTypes
 import HummingbirdCore
+import MessageSchema
 import Messages
 import Units
 
@@ -239,7 +239,7 @@ final class RESTAPI: Sendable {
       }
     }
     return Response(
-      json: AnswerWriter.json(answer.message, as: route.response, in: schema), headers: headers)
+      json: MessageWriter.json(answer.message, as: route.response, in: schema), headers: headers)
   }
 
   // MARK: Errors

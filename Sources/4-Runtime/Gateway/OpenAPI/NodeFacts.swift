@@ -1,4 +1,4 @@
-import APISchema
+import MessageSchema
 import Messages
 
 /// Facts about the node's behaviour that `proto/` does not express.

@@ -1,4 +1,4 @@
-import APISchema
+import MessageSchema
 import Messages
 
 /// The JSON Schemas of the messages that the routes use. Each message has one schema for responses,
@@ -8,8 +8,7 @@ struct SchemaCatalog {
 
   private let schema: Schema
   private var made: [String: JSON] = [:]
-  /// The messages that occur in write requests. In these, the option `since` determines which
-  /// fields are supported.
+  /// The messages that occur in write requests. Only in these does a node reject unsupported values.
   private var written: Set<String> = []
 
   init(_ schema: Schema, routes: [Route]) {
@@ -35,7 +34,7 @@ struct SchemaCatalog {
   func describe(_ value: JSON, as field: Field, of type: MessageType, _ text: JSON?) -> JSON {
     guard written.contains(type.name) else { return value.adding(["description": text]) }
     guard case .enumeration(let index) = field.kind,
-      case let names = schema.enums[index].valuesWithoutSince, !names.isEmpty
+      case let names = schema.enums[index].unsupportedValues, !names.isEmpty
     else { return value.adding(["description": text]) }
     let note = "Unsupported values: \(names.joined(separator: ", "))."
     return value.adding([

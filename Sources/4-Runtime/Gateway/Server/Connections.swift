@@ -1,7 +1,6 @@
 import HummingbirdCore
 import Logging
 import NIOCore
-import NIOHTTP1
 import Synchronization
 import Units
 
@@ -48,9 +47,7 @@ final class Connections: ServerChildChannel {
       if let certificate { try pipeline.addHandlers(certificate.handlers()) }
       try pipeline.addHandler(ConnectionWatch(stallTime: idleTime))
     }.flatMap { self.serving.setup(channel: channel, logger: logger) }.flatMapThrowing { value in
-      let pipeline = channel.pipeline.syncOperations
-      let decoder = try pipeline.handler(type: ByteToMessageHandler<HTTPRequestDecoder>.self)
-      try pipeline.addHandler(LastRequest(), position: .after(decoder))
+      try channel.addAfterRequestDecoder(LastRequest())
       return value
     }
   }

@@ -1,4 +1,5 @@
-import APISchema
+import MessageSchema
+import Messages
 import Units
 
 /// A body of type `application/merge-patch+json` (RFC 7396). A merge patch merges objects at every

@@ -1,4 +1,4 @@
-import APISchema
+import MessageSchema
 import Messages
 
 /// Derives the update mask of a PATCH from the fields in its body.

@@ -27,7 +27,7 @@ extension Node {
 
   /// Records in the replicated state that a complete backup was sent, even if access control is off.
   public func recordBackup() {
-    if machineVersion.follows(.backupTime) { accessWork.audit.add(.backupSent) }
+    accessWork.audit.add(.backupSent)
   }
 
   /// Queues an audit event that names a verified user who has no role. The event counts as anonymous, and

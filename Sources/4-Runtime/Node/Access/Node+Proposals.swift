@@ -40,10 +40,6 @@ extension Node {
   private func submit(
     _ request: Internal.ProposeRequest, from host: String, completion: @escaping (Failure?) -> Void
   ) {
-    guard machineVersion.follows(.accessControl) else {
-      let why = "access control is unavailable until all nodes have been upgraded"
-      return turn.atEnd { completion(Failure(.unimplemented, .unimplemented, why)) }
-    }
     var command = Command(CommandHeader(.recordAudit), body: request.audit)
     if !request.adminTokenHash.isEmpty {
       command.header = CommandHeader(.createToken, principal: BuiltInPrincipal.owner(request.node))

@@ -1,3 +1,4 @@
+import MessageSchema
 public import Messages
 import Synchronization
 public import Units

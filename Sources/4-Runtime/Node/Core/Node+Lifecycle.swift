@@ -39,6 +39,11 @@ extension Node {
             : "this node will rejoin the cluster with an empty data directory",
         ])
     }
+    if let copy = opened.keptCopy {
+      logger.notice(
+        "found the data of an earlier release, which the leader will convert",
+        metadata: ["kept": "\(copy)", "what": "delete this copy once the upgrade has succeeded"])
+    }
     let identity = opened.identity
     if identity.node.rawValue != 0 {
       if let first = opened.restored.damaged.first {
@@ -285,6 +290,16 @@ extension Node {
     for call in exchange(&peers.inboundPulses, with: [:]).values { call.finish() }
     // This node can no longer respond, so its pulses must not keep anyone waiting for it.
     peers.pulses.run { $0.disconnectAll() }
+  }
+
+  /// Writes all applied entries to the store, so that the next start has nothing to replay. A disk that
+  /// hangs does not keep the node from stopping.
+  func comeToRest(until deadline: Monotonic, _ completion: @escaping () -> Void) {
+    guard end == nil, let replicaBox, turn.now < deadline else { return completion() }
+    step(.stop)
+    turn.eventLoop.assumeIsolated().scheduleTask(in: .milliseconds(2)) { [self] in
+      replicaBox.read({ $0.isAtRest }) ? completion() : comeToRest(until: deadline, completion)
+    }
   }
 
   /// Stops all activity on the event loop. Returns the disk threads, which write their queued

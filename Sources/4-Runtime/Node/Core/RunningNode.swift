@@ -141,6 +141,11 @@ public final class RunningNode: Sendable {
       return future
     }
     _ = try? await drained.get()
+    let rested = eventLoop.makePromise(of: Void.self)
+    eventLoop.execute {
+      node.value.comeToRest(until: node.value.turn.now + .seconds(3)) { rested.succeed() }
+    }
+    _ = try? await rested.futureResult.get()
     await stop()
   }
 

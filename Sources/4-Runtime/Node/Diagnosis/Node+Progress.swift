@@ -15,14 +15,18 @@ extension Node {
     let (name, cause) = (options.name, ClusterMember.Impairment(replica.impairment))
     if cause != .unspecified { return "\(cause.problem(of: name)): \(cause.remedy(for: name))" }
     if replicaBox?.read({ $0.isBehind }) == true {
-      return "\(name) is catching up with the leader: if this persists, \(Node.findCause)"
+      return "\(name) is catching up with the leader: if this persists, \(stallAdvice)"
     }
     return stall(of: replica).map {
-      "\(name) has applied none of its waiting log entries for \($0.exactText): \(Node.findCause)"
+      "\(name) has applied none of its waiting log entries for \($0.exactText): \(stallAdvice)"
     }
   }
 
-  private static let findCause = "run 'clusterctl doctor' to find the cause"
+  private var stallAdvice: String {
+    replicaBox?.read { $0.isStalled } == true
+      ? "the leader must first convert the data of an earlier release; upgrade all nodes, and then wait"
+      : "run 'clusterctl doctor' to find the cause"
+  }
 
   func stall(of replica: ReplicaStatus) -> TimeSpan? {
     // Without a leader, entries are expected to wait, and the missing leader is reported instead.
@@ -77,7 +81,7 @@ extension Node {
       metadata: [
         "leader": "\(name(of: leader))", "last": "\(replica.last)",
         "committed": "\(replica.commit)", "applied": "\(replica.applied)",
-        "what": "\(Node.findCause)",
+        "what": "\(stallAdvice)",
       ])
   }
 

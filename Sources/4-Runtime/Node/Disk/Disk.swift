@@ -182,6 +182,8 @@ final class Disk {
     submit(.write(number, write))
   }
 
+  func encodedConfigurations(upTo index: LogIndex) -> Bytes { configurations.encoded(upTo: index) }
+
   func flush(_ number: UInt64) {
     timers?.flushing(number, at: Clock.monotonic)
     submit(.flush(number))

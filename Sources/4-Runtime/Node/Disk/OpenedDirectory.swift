@@ -40,7 +40,7 @@ struct OpenState: Sendable {
     threads = StateThreads(store, applied: .zero) { inbox.post(.failed($0)) }
   }
 
-  private static func load(
+  static func load(
     _ store: borrowing StateStore, _ directory: String, _ version: UInt32
   ) throws -> StateMachine {
     var loader = StateMachine.Loader(knows: version)
@@ -101,6 +101,8 @@ struct OpenedDirectory: Sendable {
 
   /// Unreadable data that was moved aside during this start.
   private(set) var setAside: SetAsideData?
+  /// The folder with a copy of the data, if an earlier release wrote it.
+  private(set) var keptCopy: String?
   /// The addresses that a node without a cluster contacts to join: the configured ones and those of
   /// the saved members.
   let knownAddresses: [Address]
@@ -186,6 +188,11 @@ struct OpenedDirectory: Sendable {
       &log, &recovered, applied, identity, membership)
     restored = try OpenedDirectory.restore(
       log, recovered, state, applied.index, damaged, identity)
+    if try OpenedDirectory.needsConversion(machine, log, recovered, damaged) {
+      keptCopy = try directory.keepCopy(at: machine.index) { target throws(StorageError) in
+        try blocking { threads.link(into: target, completion: $0) }
+      }
+    }
     checksums = damaged.compactMap { log.checksum(at: $0) }
     decision = recovered.decision
     terms = TermRuns(recovered)
@@ -196,6 +203,20 @@ struct OpenedDirectory: Sendable {
       log, onDurable: { inbox.post(.durable($0)) }, onFailure: { inbox.post(.failed($0)) })
     dataDirectory = SynchronizedDirectory(directory)
     isOpen = true
+  }
+
+  /// Returns whether an earlier release wrote the state, or the log if the state is still empty.
+  private static func needsConversion(
+    _ machine: StateMachine, _ log: borrowing RaftLog, _ recovered: RecoveredLog,
+    _ damaged: [LogIndex]
+  ) throws(StorageError) -> Bool {
+    guard !machine.isFounded else { return machine.needsConversion }
+    guard
+      let first = recovered.entries.first(where: { $0.kind == EntryKind.command.rawValue })?.index,
+      !damaged.contains(first)
+    else { return false }
+    let entry = try log.read(from: first, through: first, maxBytes: 1).first
+    return entry.map { machine.needsConversion(toApply: $0.payload) } ?? false
   }
 
   /// The ring of headers has to cover the longest possible log: the entries kept before a flush,

@@ -56,6 +56,14 @@ final class SynchronizedDirectory: Sendable {
     }
   }
 
+  func activate(_ source: String) throws(NodeEnd) -> String {
+    do {
+      return try directory.withLock { directory throws(StorageError) in
+        try directory.activate(source)
+      }
+    } catch { throw NodeEnd(error) }
+  }
+
   func install(snapshotAt position: LogPosition) throws(NodeEnd) -> String {
     do {
       return try directory.withLock { directory throws(StorageError) in

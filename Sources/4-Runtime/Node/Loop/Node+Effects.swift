@@ -69,6 +69,8 @@ extension Node {
       sendSnapshot(id, to: peer, term: term, meta)
     case .dropCheckpoint(let id): dropCheckpoint(id)
     case .install(let id, let meta, let keepsLog): install(id, meta, keepsLog: keepsLog)
+    case .tryConversion(let last, let term): tryConversion(through: last, term)
+    case .convert(let barrier): convert(through: barrier)
     case .dropSnapshot(let id): dropSnapshot(id)
     case .stop(let reason): stop(reason)
     }

@@ -11,8 +11,8 @@ extension MetricsRegistry {
 
 extension RunningNode {
   /// The node's metrics and its health, for a `MetricsServer`.
-  public func metricsSource(_ registry: MetricsRegistry) -> MetricsServer.Source {
-    var source = MetricsServer.Source(
+  public func metricsSource(_ registry: MetricsRegistry) -> MetricsSource {
+    var source = MetricsSource(
       probe: { answer in self.onLoop { answer($0.whyNotReady) } },
       read: { answer in
         self.onLoop { node in

@@ -201,7 +201,7 @@ extension PeerMessage {
   }
 
   private static func heartbeatResponse(_ message: FieldReader) -> HeartbeatResponse {
-    let values = numbers(message, 12)
+    let values = numbers(message, 13)
     var response = HeartbeatResponse(
       round: values[0], sentAt: Monotonic(nanoseconds: values[1]), persisted: LogIndex(values[2]),
       matched: LogIndex(values[3]), clock: Instant(microseconds: Int64(bitPattern: values[4])),
@@ -213,6 +213,7 @@ extension PeerMessage {
       fitness: NodeHealth.Fitness(rawValue: UInt8(clamping: values[9])) ?? .unfit,
       syncTime: .milliseconds(Int64(UInt32(clamping: values[10]))))
     response.systemClock = Instant(microseconds: Int64(bitPattern: values[11]))
+    response.stalledAt = values[12] == 0 ? nil : LogIndex(values[12] - 1)
     return response
   }
 

@@ -173,6 +173,7 @@ extension PeerMessage {
         writer.number(10, UInt64(response.health.fitness.rawValue))
         writer.number(11, UInt64(UInt32(clamping: response.health.syncTime.milliseconds)))
         writer.number(12, UInt64(bitPattern: response.systemClock.microseconds))
+        writer.number(13, response.stalledAt?.next().rawValue ?? 0)
       }
     case .readIndexRequest(let request): writer.small(10) { $0.number(1, request.number) }
     case .readIndexResponse(let response):

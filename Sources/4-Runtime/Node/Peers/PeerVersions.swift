@@ -9,7 +9,7 @@ import Units
 /// nodes are all restarted with this build elects a leader, however old its data is.
 struct PeerVersions: Hashable, Sendable {
   /// The machine version of the oldest release that can run in one cluster with this build.
-  static let oldestPeer = MachineVersion.v12
+  static let oldestPeer = StateMachine.oldestVersion
   /// The header with `machineVersion`, in a handshake and in the response that accepts it.
   static let machineHeader = "carillon-machine-version"
 
@@ -79,9 +79,9 @@ struct PeerVersions: Hashable, Sendable {
     """
   }
 
-  private static var oldestRelease: String { oldestPeer.release ?? "" }
+  private static var oldestRelease: String { MachineVersion.releases[oldestPeer] ?? "" }
 
   private static func release(of version: UInt32) -> String {
-    MachineVersion(rawValue: version)?.release.map { "release \($0)" } ?? "an unreleased build"
+    MachineVersion.releases[version].map { "release \($0)" } ?? "an unreleased build"
   }
 }

@@ -246,16 +246,33 @@ extension Node {
   /// into its place, and opens and loads it. The log is then reset to start after the snapshot. A
   /// crash at any point leaves either the old state or the snapshot installed (`RecoveredLog.fit`).
   func install(_ id: ReceivedSnapshotID, _ meta: SnapshotMeta, keepsLog: Bool) {
-    guard let received = snapshots.received.removeValue(forKey: id), let disk, let dataDirectory
-    else {
+    guard let received = snapshots.received.removeValue(forKey: id), let dataDirectory else {
       return
     }
-    // Zero if the sender's release does not support digests.
-    let digest = received.manifest.digest
+    let position = LogPosition(term: meta.position.term, index: meta.position.index)
+    replaceState(digest: received.manifest.digest) { () throws(NodeEnd) in
+      try dataDirectory.install(snapshotAt: position)
+    } then: { [self] machine in
+      snapshots.installing = (meta.position, machine)
+      if keepsLog {
+        disk?.compactLog(under: meta.position)
+      } else {
+        disk?.resetLog(to: meta.position, meta.configuration)
+      }
+    }
+  }
+
+  /// Closes the store, and opens the one whose directory `activate` returns.
+  ///
+  /// - Parameter digest: the digest that the new state must have, or zero for any.
+  func replaceState(
+    digest: Hash128, _ activate: @escaping @Sendable () throws(NodeEnd) -> String,
+    then done: @escaping (StateMachine) -> Void
+  ) {
+    guard let disk, let dataDirectory else { return }
     let old = disk.releaseState()
     // The operations of pending backups were lost with the old state's threads.
     failBackups("this node is installing a snapshot; try again")
-    let position = LogPosition(term: meta.position.term, index: meta.position.index)
     let inbox = disk.inbox
     let options = options
     snapshots.isInstalling = true
@@ -265,7 +282,7 @@ extension Node {
         old.stop()
         // The replica has discarded its idempotency keys, whose memory this thread cannot reuse.
         FreedMemory.returnToKernel()
-        let directory = try dataDirectory.install(snapshotAt: position)
+        let directory = try activate()
         dataDirectory.removeIncoming()
         let state = try OpenState(directory: directory, inbox: inbox, options: options)
         guard digest == .zero || state.machine.digest == digest else {
@@ -273,8 +290,8 @@ extension Node {
             .data,
             """
             this node is stopping because its copy of the cluster's state differs from the sender's: \
-            the snapshot at \(position) does not match its digest (the sender reported \(digest), \
-            but the loaded state has \(state.machine.digest))
+            the snapshot at \(state.machine.index) does not match its digest (the sender reported \
+            \(digest), but the loaded state has \(state.machine.digest))
             """)
         }
         return state
@@ -288,12 +305,7 @@ extension Node {
       case .success(.success(let state)):
         guard passes(.installLoaded) else { return }
         self.disk?.replaceState(with: state.threads)
-        snapshots.installing = (meta.position, state.machine)
-        if keepsLog {
-          self.disk?.compactLog(under: meta.position)
-        } else {
-          self.disk?.resetLog(to: meta.position, meta.configuration)
-        }
+        done(state.machine)
       case .success(.failure(let why)): finish(why)
       case .failure: break
       }
@@ -303,9 +315,13 @@ extension Node {
   func logReset(_ position: LogPosition) {
     guard let (installed, machine) = snapshots.installing, installed == position else { return }
     snapshots.installing = nil
-    snapshots.isInstalling = false
     logger.info("snapshot installed", metadata: ["position": "\(position)"])
-    step(.snapshotInstalled(position, machine))
+    stateReplaced(.snapshotInstalled(position, machine))
+  }
+
+  func stateReplaced(_ input: ReplicaInput) {
+    snapshots.isInstalling = false
+    step(input)
     turn.atEnd { [weak self] in self?.notifyStateReplaced() }
   }
 }

@@ -36,7 +36,7 @@ extension AccessService {
     if node.access.person(name).locked { return name }
     try refuseAddress(name, "principal")
     let isNew = name.contains("@") && ExternalPrincipal(name) == nil && !name.hasPrefix("address:")
-    return isNew && node.machineVersion.follows(.providerTimes) ? address : name
+    return isNew ? address : name
   }
 
   /// Returns the principal of the person with an email address. Other text is returned unchanged.

@@ -43,9 +43,8 @@ struct SingleSignOn {
     }
   }
 
-  private func browserLogin(of call: NodeCall) throws(Failure) -> BrowserLogin? {
+  private func browserLogin(of call: NodeCall) throws(Failure) -> BrowserLogin {
     guard node.access.isOn else { throw Refusal.signIn(.accessOff).clientFailure }
-    guard node.machineVersion.follows(.people) else { return nil }
     guard case .token(let hash) = node.credential(of: call) else {
       throw .field(
         "browser_login", .fieldInvalid, "generate a token, and send it as the bearer token")
@@ -119,7 +118,7 @@ struct SingleSignOn {
     var command = ExchangeTokenCommand(
       issuer: user.issuer.id, issuerVersion: user.issuer.version, displayName: user.displayName,
       groups: access.bound(among: user.groups), secretHash: request.secretHash)
-    if !isFresh, node.machineVersion.follows(.people) { command.issued = user.issued }
+    if !isFresh { command.issued = user.issued }
     if isFresh { command.fetched = time(of: user) }
     // Apply checks this too, but a rejected user must not be able to fill the log.
     do throws(Refusal) {
@@ -144,9 +143,7 @@ struct SingleSignOn {
   }
 
   /// Returns the time of a user's ID token, if it has one and the cluster can store it.
-  private func time(of user: VerifiedUser) -> Instant? {
-    node.machineVersion.follows(.providerTimes) && user.issued > .epoch ? user.issued : nil
-  }
+  private func time(of user: VerifiedUser) -> Instant? { user.issued > .epoch ? user.issued : nil }
 
   /// Rejects a user without a role, once the earlier sign-ins have lost their groups too.
   private func reject(
@@ -165,7 +162,6 @@ struct SingleSignOn {
   private func demotions(of users: [VerifiedUser], isFresh: Bool, _ header: CommandHeader)
     -> [Command]
   {
-    guard node.machineVersion.follows(.people) else { return [] }
     let access = node.access
     return users.compactMap { user in
       let known = access.person(user.principal)

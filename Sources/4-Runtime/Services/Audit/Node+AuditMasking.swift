@@ -6,7 +6,6 @@ extension Node {
   /// Masks the job definitions in new audit events, batch by batch. After a failure, the next call on any
   /// leader continues the work.
   func maskStoredAudit() {
-    guard machineVersion.follows(.auditValues) else { return }
     query(Query(.unmaskedAudit, []), .stale, for: nil) { [weak self] found in
       guard let bytes = try? found.result.get(), let plan = MaskAuditCommand(bytes[...]),
         let rules = self?.readMachine({ $0.auditMasking().rules })

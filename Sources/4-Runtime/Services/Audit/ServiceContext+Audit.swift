@@ -12,7 +12,6 @@ extension ServiceContext {
   {
     let kind = command.header.kind
     guard let call,
-      node.machineVersion.follows(.auditValues),
       let type = kind == .enqueue ? EnqueueRequest.self : AuditValues.requestType(of: kind),
       kind.has(.changesAccess) || kind == .runCommand
         || node.readMachine({ $0.access.isOn }) == true,

@@ -66,9 +66,7 @@ extension Checks {
         for (field, failure) in failures { add(field, failure.reason, failure.message) }
       }
     }
-    if version.follows(.listenerSchemas),
-      case .array(let items) = tree["capabilities"]?["events"]?["listeners"]
-    {
+    if case .array(let items) = tree["capabilities"]?["events"]?["listeners"] {
       for (index, listener) in items.prefix(ManifestCheck.maxItems).enumerated() {
         let failure = schemaRefusal(of: listener, at: "/capabilities/events/listeners/\(index)")
         if let failure, let found = failure.violations.first {
@@ -76,13 +74,11 @@ extension Checks {
         }
       }
     }
-    if version.follows(.eventTypes),
-      case .array(let items) = tree["capabilities"]?["events"]?["emitters"]
-    {
+    if case .array(let items) = tree["capabilities"]?["events"]?["emitters"] {
       for (index, emitter) in items.prefix(ManifestCheck.maxItems).enumerated() {
         guard let schema = emitter["schema"], schema != .null else { continue }
         let failure = PayloadSchema(eventType: "", source: Bytes(schema.encoded.utf8))
-          .definitionRefusal(at: "/capabilities/events/emitters/\(index)/schema", version: version)
+          .definitionRefusal(at: "/capabilities/events/emitters/\(index)/schema")
         if let failure, let found = failure.violations.first {
           add(found.field, failure.reason, found.description)
         }
@@ -149,7 +145,7 @@ extension Checks {
     var schedules: [JSON] = []
     if case .array(let items) = handler["schedules"] { schedules = items }
     if !meansBoot(handler["schedule"]?.text) { check(["schedule"], expression) }
-    // Release 0.2.0 accepted any time zone for a job without a schedule.
+    // A job without a schedule may name any time zone.
     if handler["schedule"]?.text?.isEmpty == false || !schedules.isEmpty {
       check(["timezone"], zoneName)
     }
@@ -171,10 +167,8 @@ extension Checks {
   /// payload, but that is checked when the module is applied, because an operator may have given
   /// the schedule a payload.
   private func schemaRefusal(of handler: JSON, at path: String) -> Failure? {
-    guard version.follows(.payloadSchemas), let schema = handler["payloadSchema"] else {
-      return nil
-    }
-    return PayloadSchema(job: "", source: Bytes(schema.encoded.utf8))
-      .definitionRefusal(at: "\(path)/payloadSchema", version: version)
+    guard let schema = handler["payloadSchema"] else { return nil }
+    return PayloadSchema(job: "", source: Bytes(schema.encoded.utf8)).definitionRefusal(
+      at: "\(path)/payloadSchema")
   }
 }

@@ -37,7 +37,7 @@ extension ServiceContext {
   ) {
     node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
       let checks = Checks(node, for: call.request)
-      handle(call, method, kind) { (body, _) throws(Failure) in
+      handle(call, method, kind) { (body) throws(Failure) in
         try check(Request(decoding: body), checks)
         return nil
       }

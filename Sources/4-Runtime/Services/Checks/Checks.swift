@@ -89,9 +89,7 @@ struct Checks: Sendable {
   }
 
   /// Whether apply treats this schedule expression as `at_boot`.
-  func meansBoot(_ schedule: String?) -> Bool {
-    schedule == Job.bootSchedule && version.follows(.bootJobs)
-  }
+  func meansBoot(_ schedule: String?) -> Bool { schedule == Job.bootSchedule }
 
   func schedule(_ schedule: Schedule?, at path: String) throws(Failure) {
     guard let schedule else {
@@ -147,11 +145,7 @@ struct Checks: Sendable {
       if isStored || storedExpressions.contains(text) {
         return try Recurrence(parsing: text, anchor: anchor)
       }
-      // Before version 3, the leader may be a node of release 0.1.0, which must be able to parse
-      // the expression.
-      return try Recurrence(
-        checking: text, anchor: anchor,
-        allowsWraparound: version.follows(.wrappingCronRanges))
+      return try Recurrence(checking: text, anchor: anchor)
     } catch {
       throw Checks.failure(error, at: field)
     }

@@ -1,4 +1,4 @@
-internal import APISchema
+internal import MessageSchema
 internal import Messages
 internal import StateMachine
 internal import Units
@@ -100,7 +100,7 @@ enum IgnoredFields {
       }
     }
 
-    private static func values(of field: APISchema.Field, in message: WireView) -> [Bytes] {
+    private static func values(of field: MessageSchema.Field, in message: WireView) -> [Bytes] {
       if field.kind == .json, let json = try? JSON(parsing: Bytes(message.content(field.number))) {
         return [Bytes(json.encoded.utf8)]
       }

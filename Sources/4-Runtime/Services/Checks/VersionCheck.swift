@@ -22,10 +22,7 @@ enum VersionCheck {
       failure.metadata = [Failure.Entry("method", method.path)]
       return failure
     }
-    // Release 0.1.0 ignored unknown fields, so they are still ignored at the machine versions that
-    // it supports.
-    let fields = method.requestRules.unsupportedFields(
-      in: request, at: version, countsUnknown: version.follows(.unknownFieldsAreRejected))
+    let fields = method.requestRules.unsupportedFields(in: request, at: version)
     if fields.first?.cause == .malformed {
       return Failure(
         .invalidArgument, .messageMalformed,

@@ -75,16 +75,14 @@ struct Diagnosis {
     facts.notifications = node.readMachine { $0.notificationStatistics } ?? NotificationStatistics()
     facts.alerts = node.readMachine { [now = facts.now] in $0.alerts(at: now) }
     facts.sharing = node.readMachine { $0.hostSharing } ?? HostSharing()
-    if node.machineVersion.follows(.operators) {
-      facts.alerting = node.readMachine { machine in
-        Facts.Alerting(
-          settings: machine.noticeSettings, operators: machine.operatorRecipients,
-          obstacle: machine.operatorRecipients.compactMap {
-            machine.missingTransport(for: $0, with: machine.noticeSettings)
-          }.first,
-          jobsWithoutRecipients: machine.jobsWithoutRecipients,
-          summaryRecipients: machine.summaryRecipients)
-      }
+    facts.alerting = node.readMachine { machine in
+      Facts.Alerting(
+        settings: machine.noticeSettings, operators: machine.operatorRecipients,
+        obstacle: machine.operatorRecipients.compactMap {
+          machine.missingTransport(for: $0, with: machine.noticeSettings)
+        }.first,
+        jobsWithoutRecipients: machine.jobsWithoutRecipients,
+        summaryRecipients: machine.summaryRecipients)
     }
     var missing = 3
     func arrived() {
@@ -142,9 +140,7 @@ struct Diagnosis {
     // Do not wait for the key file to be reread, because its disk may hang.
     facts.keyWarning = node.keyWarning
     // A restored cluster takes no backups until its release, and its last one is as old as its state.
-    if node.machineVersion.follows(.backupTime), node.heldSince == nil {
-      facts.lastBackup = node.readMachine { $0.lastBackup ?? .epoch }
-    }
+    if node.heldSince == nil { facts.lastBackup = node.readMachine { $0.lastBackup ?? .epoch } }
     (facts.backups, facts.takesBackups) = (
       node.settings?.backups ?? BackupSettings(), node.options.backups != nil
     )

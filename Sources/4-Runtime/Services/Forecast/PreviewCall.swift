@@ -71,7 +71,7 @@ struct PreviewCall {
       try Checks(node).windows(message.exclusions, at: "definition.exclusions")
       shown = try whole.mapError(\.clientFailure).get()
     } catch {
-      // Release 0.2.0 previews such a definition, so this is only a warning.
+      // Such a definition can still be previewed, so this is only a warning.
       response.warnings.append(
         "this preview ignores calendars and exclusions: \(error.message)")
     }

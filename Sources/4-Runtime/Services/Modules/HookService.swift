@@ -30,7 +30,7 @@ struct HookService {
       let headers = HookHeaders(metadata: call.metadata[HookHeaders.metadataKey] ?? "")
       context.handle(call, HookService.method, .callHook) { command in
         authenticate(command, call, headers)
-      } _: { (_, _) in
+      } _: { _ in
         nil
       }
     }

@@ -103,13 +103,7 @@ struct ModuleDeploys {
           return context.submit(command, after: { $0(failure) }, for: call, completion: completion)
         }
         var request = request
-        if node.machineVersion.follows(.functionHandlers) {
-          request.functions = contents.functions
-        } else if !call.isAnswered(command.header.idempotency),
-          let first = handlers.declared.first(where: { contents.isFunction($0.handler) })
-        {
-          throw ModuleDeploys.tooEarly(first.handler, node.machineVersion)
-        }
+        request.functions = contents.functions
         var seen: Set<Warning> = []
         let warnings = (handlers.declared + handlers.attached)
           .compactMap { contents.warning(job: $0.job, handler: $0.handler) }
@@ -173,12 +167,5 @@ struct ModuleDeploys {
     }
     let attached = context.node.readMachine { $0.attachedHandlers(ofModule: check.module) }
     return (check.handlers, attached ?? [])
-  }
-
-  private static func tooEarly(_ handler: String, _ version: UInt32) -> Failure {
-    Failure(
-      .unimplemented, .unimplemented,
-      "handler '\(handler)' is a function, which "
-        + VersionCheck.newer(VersionRule.functionHandlers.since.rawValue, version))
   }
 }

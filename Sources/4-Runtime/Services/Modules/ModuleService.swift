@@ -52,8 +52,7 @@ struct ModuleService {
     }
   }
 
-  /// The manifest is logged as strict JSON that includes the module's name, which every machine
-  /// version can read.
+  /// The manifest is logged as strict JSON that includes the module's name.
   private func apply(_ router: inout Router, _ method: Messages.Method, _ deploys: ModuleDeploys) {
     context.node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
       let checks = Checks(context.node, for: call.request)
@@ -65,7 +64,7 @@ struct ModuleService {
           let result = answer.result.mapError { source?.locating($0) ?? $0 }
           call.finish(NodeAnswer(result, at: answer.position))
         }
-      } _: { (body, _) throws(Failure) in
+      } _: { body throws(Failure) in
         var request = try ApplyModuleRequest(decoding: body)
         if let refusal = ManifestCheck.sizeRefusal(request.manifest) { throw refusal.clientFailure }
         let source: ManifestSource
@@ -152,8 +151,7 @@ extension Checks {
       throw Failure.field("manifest/name", .nameInvalid, Checks.missingName)
     }
     for list in ["/capabilities/events/listeners", "/capabilities/jobs/handlers"] {
-      guard version.follows(.listenerFilters), case .array(let jobs)? = manifest.value(at: list)
-      else { continue }
+      guard case .array(let jobs)? = manifest.value(at: list) else { continue }
       for index in jobs.indices.prefix(ManifestCheck.maxItems) {
         let pointer = "\(list)/\(index)/filter"
         if let failure = Checks.filterFailure(at: pointer, in: manifest) { throw failure }
@@ -164,14 +162,6 @@ extension Checks {
       case .array(let handlers) = list
     else { return }
     for (index, handler) in handlers.enumerated() {
-      if handler["timeout"]?.text != nil, !version.follows(.durationsInManifests) {
-        throw Failure.field(
-          "manifest.capabilities.jobs.handlers[\(index)].timeout", .fieldInvalid,
-          """
-          a timeout with a unit is not supported until all nodes are upgraded: use a whole \
-          number of milliseconds
-          """)
-      }
       let failures = timingFailures(of: handler) { pointer in
         pointer.reduce("manifest.capabilities.jobs.handlers[\(index)]") {
           Int($1) == nil ? "\($0).\($1)" : "\($0)[\($1)]"

@@ -59,7 +59,7 @@ final class Heartbeat {
     if reason != loggedReason {
       node.logger.warning("the heartbeat is withheld", metadata: ["reason": "\(reason)"])
     }
-    if reason != settings.heartbeatWithheldReason, node.machineVersion.follows(.operators) {
+    if reason != settings.heartbeatWithheldReason {
       var command = RecordHeartbeatCommand(settingsVersion: settings.version, error: "")
       command.withheldReason = reason
       submit(command)

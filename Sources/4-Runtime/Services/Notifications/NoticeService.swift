@@ -26,18 +26,18 @@ final class NoticeService {
   func register(into router: inout Router) {
     typealias Method = Methods.NoticeService
     context.registerRead(&router, Method.getNoticeSettings, .getNoticeSettings)
-    context.registerWrite(&router, Method.updateNoticeSettings, .updateNoticeSettings) {
-      (body, _) throws(Failure) in
+    context.registerConvertedWrite(&router, Method.updateNoticeSettings, .updateNoticeSettings) {
+      body throws(Failure) in
       let request = try UpdateNoticeSettingsRequest(decoding: body)
       try NoticeService.check(request.settings ?? NoticeSettings())
       return ServiceContext.ConvertedRequest(
         kind: .updateNoticeSettings, body: body,
         ignoredFields: { UnusableValues.failure(of: request, in: $0) })
     }
-    define(&router, Method.createNoticeChannel, .createNoticeChannel) { (body) throws(Failure) in
+    define(&router, Method.createNoticeChannel, .createNoticeChannel) { body throws(Failure) in
       try (CreateNoticeChannelRequest(decoding: body).channel ?? NoticeChannel(), [])
     }
-    define(&router, Method.updateNoticeChannel, .updateNoticeChannel) { (body) throws(Failure) in
+    define(&router, Method.updateNoticeChannel, .updateNoticeChannel) { body throws(Failure) in
       let request = try UpdateNoticeChannelRequest(decoding: body)
       return (request.channel ?? NoticeChannel(), request.updateMask)
     }
@@ -127,7 +127,7 @@ final class NoticeService {
         }
         context.submit(command, after: check, for: call) { call.finish($0) }
       }
-      context.handle(call, method, kind, proceed: submit) { (body, _) throws(Failure) in
+      context.handle(call, method, kind, proceed: submit) { body throws(Failure) in
         try NoticeService.check(read(body).channel)
         return nil
       }

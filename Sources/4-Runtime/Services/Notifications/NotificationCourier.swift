@@ -115,9 +115,7 @@ final class NotificationCourier {
       result.error = failure?.message.withoutNUL
       result.retryAfter = failure?.retryAfter ?? .zero
       let isSuspect = !outgoing.isShortened && outgoing.tries >= NotificationCourier.maxUnclearTries
-      result.isRejected =
-        node.machineVersion.follows(.rejectedMessages)
-        && (failure?.scope == .message || (failure?.scope == .unclear && isSuspect))
+      result.isRejected = failure?.scope == .message || (failure?.scope == .unclear && isSuspect)
       if let failure, outgoing.tries == 0 || result.isRejected, isActive {
         node.logger.warning(
           result.isRejected && outgoing.isShortened

@@ -33,12 +33,10 @@ final class NotificationDetails {
     node.query(Query(.getExecution, request.encoded()), .stale, for: nil) { [self] answer in
       let next = { [self] in readLog(at: index) { [self] in gather(from: index + 1, then: done) } }
       let execution = try? Execution(decoding: answer.result.get())
-      if node.machineVersion.follows(.leaderDecidesAlerts) {
-        let current = node.readMachine {
-          $0.unusualNextStep(after: request.execution, ofJob: execution?.job ?? "")
-        }
-        command.details[index].nextStep = current ?? insteadOfRequeue(of: execution)
+      let current = node.readMachine {
+        $0.unusualNextStep(after: request.execution, ofJob: execution?.job ?? "")
       }
+      command.details[index].nextStep = current ?? insteadOfRequeue(of: execution)
       guard let execution else { return next() }
       node.definition(of: execution) { [self] job in
         versions[execution.job] = (execution.jobVersion, job)
@@ -70,11 +68,7 @@ final class NotificationDetails {
 
   private func readChanges(of execution: Execution, at index: Int, then done: @escaping () -> Void)
   {
-    guard node.machineVersion.follows(.notificationDetails),
-      [.failed, .timeout].contains(execution.state)
-    else {
-      return done()
-    }
+    guard [.failed, .timeout].contains(execution.state) else { return done() }
     let request = GetExecutionChangesRequest(execution: execution.id)
     node.query(Query(.executionChanges, request.encoded()), .stale, for: nil) { [self] answer in
       guard var found = try? ExecutionChanges(decoding: answer.result.get()),
@@ -112,8 +106,7 @@ final class NotificationDetails {
     func finish(_ excerpt: @escaping @Sendable () -> LogExcerpt) {
       node.runInBackground(excerpt) { [self] excerpt in
         command.details[index].log = excerpt.text
-        command.details[index].logPart =
-          node.machineVersion.follows(.notificationDetails) ? excerpt.part : .end
+        command.details[index].logPart = excerpt.part
         done()
       }
     }
@@ -159,9 +152,7 @@ final class NotificationDetails {
   private func findUndoneWork(
     from index: Int, then done: @escaping (SealNotificationsCommand) -> Void
   ) {
-    guard index < command.jobs.count, node.machineVersion.follows(.leaderDecidesAlerts) else {
-      return done(command)
-    }
+    guard index < command.jobs.count else { return done(command) }
     node.recentRuns(of: command.jobs[index].job, for: nil) { [self] in
       command.jobs[index].nextStep = $0.advice?.nextStep ?? ""
       findUndoneWork(from: index + 1, then: done)

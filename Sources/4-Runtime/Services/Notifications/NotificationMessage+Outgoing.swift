@@ -240,8 +240,7 @@ extension JobNotice {
     }
   }
 
-  /// The description of a failure, or of a notification without `health`, such as those of machine
-  /// version 9.
+  /// The description of a failure, or of a notification without `health`.
   fileprivate var sentence: String {
     if job.isEmpty, kind != .output {
       return "too many notifications were waiting to list each job separately"

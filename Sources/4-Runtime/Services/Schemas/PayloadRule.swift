@@ -167,7 +167,7 @@ extension ServiceContext {
   func payloadRules(of job: JobReference) -> [PayloadRule] {
     guard let found = schemas.definition(of: job, at: node) else { return [] }
     let own = found.schema.map { [PayloadRule(schema: $0)] } ?? []
-    guard !found.steps.isEmpty, node.machineVersion.follows(.stepSchemas) else { return own }
+    guard !found.steps.isEmpty else { return own }
     return own
       + PayloadRule.rules(through: found) {
         schemas.definition(of: .nameOrID($0), at: node)

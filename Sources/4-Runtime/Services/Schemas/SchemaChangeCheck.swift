@@ -36,7 +36,7 @@ struct SchemaChangeCheck {
     let size = payloads.reduce(change.schema.count) { $0 + $1.payload.count }
     let stored = context.schemas.schema(of: .nameOrID(change.name), at: context.node)
     // A job's unchanged schema is not checked again, so it cannot cause a rejection.
-    let version = stored?.source == change.schema ? nil : context.node.machineVersion
+    let isNew = stored?.source != change.schema
     context.checkOffLoop(bytes: size, refused: done) { (failure: Failure?, left: WorkBudget) in
       if let failure { return done(failure) }
       if let next = part?.next {
@@ -46,21 +46,18 @@ struct SchemaChangeCheck {
       }
     } work: {
       var left = budget
-      let failure = SchemaChangeCheck.refusal(of: change, schema, payloads, newAt: version, &left)
+      let failure = SchemaChangeCheck.refusal(of: change, schema, payloads, isNew: isNew, &left)
       return (failure, left)
     }
   }
 
   private static func refusal(
-    of change: SchemaChange, _ schema: PayloadSchema, _ payloads: [SchedulePayload],
-    newAt version: UInt32?,
+    of change: SchemaChange, _ schema: PayloadSchema, _ payloads: [SchedulePayload], isNew: Bool,
     _ budget: inout WorkBudget
   ) -> Failure? {
     let isManifest = change.path.hasPrefix("manifest")
     let field = change.path + (isManifest ? "/payloadSchema" : ".payload_schema")
-    if let version, let failure = schema.definitionRefusal(at: field, version: version) {
-      return failure
-    }
+    if isNew, let failure = schema.definitionRefusal(at: field) { return failure }
     if change.addsSchedule,
       let failure = schema.scheduleRefusal(
         at: change.path + (isManifest ? "/" : ".") + "schedule", &budget)
@@ -107,25 +104,14 @@ extension PayloadSchema {
       """
   }
 
-  /// Returns the reason why some possible leader could not enforce the schema as intended, or nil
-  /// if all can.
-  func definitionRefusal(at field: String, version: UInt32) -> Failure? {
+  /// Returns the reason why the schema cannot be enforced as intended, or nil if it can.
+  func definitionRefusal(at field: String) -> Failure? {
     do throws(SchemaError) {
       let schema = try schema()
       if let conflict = schema.dialectConflict { throw conflict }
       if isOfJob, let mark = schema.misplacedMark { throw mark }
-      if let parameterSchema {
-        guard version.follows(.parameters) else {
-          return .field(
-            field, .fieldInvalid, "parameters require release 0.4.0 or later on all nodes")
-        }
-        try parameterSchema.checkDefinition()
-      }
-      guard !version.follows(.extendedSchemas), var feature = schema.firstNewFeature else {
-        return nil
-      }
-      feature.message += " requires release 0.3.0 or later on all nodes"
-      throw feature
+      try parameterSchema?.checkDefinition()
+      return nil
     } catch {
       return .field(field + error.pointer.prefix(bytes: 400), .fieldInvalid, error.message)
     }

@@ -18,14 +18,13 @@ extension ServiceContext {
   func eventSchemaCheck(of command: Command, then next: StateCheck? = nil) -> StateCheck? {
     guard let given = node.readMachine({ $0.eventSchemas(definedBy: command) }), !given.isEmpty
     else { return next }
-    let version = node.machineVersion
     return { done in
       checkOffLoop(bytes: command.body.count) { failure in
         if failure == nil, let next { next(done) } else { done(failure) }
       } work: {
         for (field, source) in given {
           let schema = PayloadSchema(eventType: "", source: source)
-          if let failure = schema.definitionRefusal(at: field, version: version) { return failure }
+          if let failure = schema.definitionRefusal(at: field) { return failure }
         }
         return nil
       }

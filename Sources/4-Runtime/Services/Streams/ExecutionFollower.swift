@@ -90,13 +90,11 @@ final class ExecutionFollower {
     }
   }
 
-  /// Decides whether the stream has the joint log. Before machine version 10, nothing records the
-  /// order of its lines. A stream that began without the joint log continues without it.
+  /// Decides whether the stream has the joint log. A stream that began without the joint log
+  /// continues without it.
   private func chooseLog(of id: RecordID) throws(Failure) {
     guard request.partLogs, !request.omitLogs else { return }
-    if request.position.isEmpty, node.machineVersion.follows(.jointLogs) {
-      position.logs = JointLogCursor.start.text(in: id)
-    }
+    if request.position.isEmpty { position.logs = JointLogCursor.start.text(in: id) }
     guard JointLogCursor.isCursor(position.logs) else { return }
     _ = try JointLogCursor(position.logs, in: id, field: "position")
     run = id

@@ -158,8 +158,7 @@ extension ServiceContext {
   func definitionWarnings(
     about jobs: [Job], for call: NodeCall, then done: @escaping ([[Warning]]) -> Void
   ) {
-    guard node.machineVersion.follows(.editions), jobs.contains(where: { !$0.steps.isEmpty })
-    else { return done([]) }
+    guard jobs.contains(where: { !$0.steps.isEmpty }) else { return done([]) }
     let stored = node.readMachine {
       $0.encodedJobs(
         runBy: jobs.flatMap(\.steps), $0.visibility(for: call.requester.principal.name))

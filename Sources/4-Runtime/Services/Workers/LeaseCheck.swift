@@ -25,7 +25,7 @@ final class LeaseCheck {
   ) -> SessionSink {
     // A starting worker declares its features later. One without outputs (0.4.0) validates no items.
     func workerHas(_ wanted: WorkerFeature...) -> Bool {
-      let features = context.node.capabilities(of: session)?.features ?? []
+      let features = context.node.capabilities(of: session).features
       return wanted.allSatisfy { features.contains($0.rawValue) }
     }
     let validatesFromStart = workerHas(.parameters, .outputs, .inheritedValues)

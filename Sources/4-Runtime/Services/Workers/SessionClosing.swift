@@ -14,7 +14,7 @@ struct SessionClosing {
 
   func register(_ router: inout Router, _ method: Messages.Method) {
     node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
-      context.handle(call, method, .closeSession, proceed: { close($0, call) }, { _, _ in nil })
+      context.handle(call, method, .closeSession, proceed: { close($0, call) }, { _ in nil })
     }
   }
 

@@ -28,10 +28,8 @@ extension Node {
     return welcome
   }
 
-  /// Returns nil if the active machine version does not support capabilities.
-  func capabilities(of session: RecordID) -> Capabilities? {
-    guard machineVersion.follows(.workerCapabilities) else { return nil }
-    return readMachine { $0.session(session)?.capabilities } ?? Capabilities()
+  func capabilities(of session: RecordID) -> Capabilities {
+    readMachine { $0.session(session)?.capabilities } ?? Capabilities()
   }
 
   func stopOrders(for session: RecordID) -> [StopOrder] {

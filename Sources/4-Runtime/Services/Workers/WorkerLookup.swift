@@ -17,7 +17,7 @@ struct WorkerLookup {
   func register(_ router: inout Router) {
     let method = Methods.WorkerService.drainWorker
     node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
-      context.handle(call, method, .drainWorker, proceed: { drain($0, call) }, { _, _ in nil })
+      context.handle(call, method, .drainWorker, proceed: { drain($0, call) }, { _ in nil })
     }
     node.serve(into: &router, Methods.WorkerService.getWorker, .read) { call in
       do throws(Failure) {

@@ -30,15 +30,15 @@ struct WorkerService {
   /// Registers a session's reports. Apply finds the session in the request.
   private func sessionWrites(_ router: inout Router) {
     typealias Method = Methods.WorkerService
-    context.registerWrite(&router, Method.completeExecution, .complete) {
-      (body, _: UInt32) throws(Failure) -> ServiceContext.ConvertedRequest? in
+    context.registerConvertedWrite(&router, Method.completeExecution, .complete) {
+      body throws(Failure) -> ServiceContext.ConvertedRequest? in
       guard let complete = try CompleteExecutionRequest(decoding: body).complete else { return nil }
       try Checks.complete(complete, at: "complete")
       return ServiceContext.ConvertedRequest(
         kind: .complete, body: body, payloads: Payloads(of: complete))
     }
-    context.registerWrite(&router, Method.failExecution, .fail) {
-      (body, _: UInt32) throws(Failure) -> ServiceContext.ConvertedRequest? in
+    context.registerConvertedWrite(&router, Method.failExecution, .fail) {
+      body throws(Failure) -> ServiceContext.ConvertedRequest? in
       guard let fail = (try? FailExecutionRequest(decoding: body))?.fail else { return nil }
       try Checks.fail(fail)
       return ServiceContext.ConvertedRequest(kind: .fail, body: body, payloads: Payloads(of: fail))
@@ -60,7 +60,7 @@ struct WorkerService {
     node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
       let job = (try? ReportRunRequest(decoding: call.request))?.job ?? ""
       let (rules, now) = (node.readMachine { $0.logRules(ofJob: job) }, node.wallClock)
-      context.handle(call, method, .reportRun) { (body, _) throws(Failure) in
+      context.handle(call, method, .reportRun) { body throws(Failure) in
         guard let rules else { throw ServiceContext.busy }
         let report = try Checks.report(
           ReportRunRequest(decoding: body), masking: rules.masking, maxBytes: rules.maxBytes,

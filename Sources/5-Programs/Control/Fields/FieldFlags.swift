@@ -1,5 +1,5 @@
-internal import APISchema
 internal import ArgumentParser
+internal import MessageSchema
 internal import Messages
 internal import Units
 

@@ -1,4 +1,4 @@
-internal import APISchema
+internal import MessageSchema
 internal import Messages
 
 extension FieldValues {

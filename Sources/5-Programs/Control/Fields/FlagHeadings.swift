@@ -1,4 +1,4 @@
-internal import APISchema
+internal import MessageSchema
 
 /// A heading in the help, with the names of its flags, without dashes and in order.
 package struct FlagHeading {

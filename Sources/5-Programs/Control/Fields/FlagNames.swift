@@ -1,5 +1,5 @@
-internal import APISchema
 internal import ArgumentParser
+internal import MessageSchema
 
 /// Rewrites an error about a field of the API so that it names the flag that the user typed.
 package enum FlagNames {

@@ -1,5 +1,5 @@
-internal import APISchema
 internal import Control
+internal import MessageSchema
 internal import Messages
 internal import StateMachine
 

@@ -47,7 +47,7 @@ extension Recording {
       if let index = keyed[name], case .refused? = requests[index].answer {
         (rejections[name], keyed[name]) = (requests[index].answer, nil)
       }
-      // Before machine version 11, the same rejection may be a stored one, which proves nothing.
+      // A repeated rejection counts as one request.
       if answer != nil, answer == rejections[name] { continue }
       guard let index = keyed[name] else {
         keyed[name] = requests.count

@@ -98,9 +98,12 @@ extension Simulation {
     // rejected for a missing job.
     var tenths = 0
     while violation == nil, tenths < 100, clients.asks.contains(where: { !$0.isDone }) {
+      // Dense faults can interrupt every attempt at a conversion.
+      pausesFaults = tenths >= 40 && mix.rate(.earlierData) > 0
       advance(until: now + .milliseconds(100))
       tenths += 1
     }
+    pausesFaults = false
     addWorkers(3)
     beginWorkload()
     restrictWork()

@@ -54,7 +54,7 @@ struct ConsumerGroups {
   static let minMarker: UInt64 = 2_000_000_000
   static let timeout = TimeSpan.milliseconds(250)
 
-  /// Empty until the cluster's machine version supports consumers.
+  /// Empty until `beginConsumers`.
   var groups: [Group] = []
   var published: UInt64 = 0
   var isPublishing = false

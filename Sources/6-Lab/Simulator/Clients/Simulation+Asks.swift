@@ -207,9 +207,7 @@ extension Simulation {
   func freeze() {
     guard !clients.isClosing else { return }
     queue.add(.client(.freeze), at: now + .seconds(3))
-    guard let leader, let version = nodes[leader].replicaBox?.summary.version,
-      version.follows(.freezes)
-    else { return }
+    guard leader != nil else { return }
     let request = FreezeRequest(scope: .queues, untilTime: latestTimestamp + .milliseconds(500))
     ask(Command(CommandHeader(.freeze, principal: "test"), body: request.encoded()), .freeze)
   }

@@ -8,7 +8,6 @@ import Units
 extension Simulation {
   func beginConsumers() {
     guard !clients.isClosing else { return }
-    guard oracle.version.follows(.consumers) else { return schedule(.begin, in: 200...200) }
     for (index, mode) in ConsumerObservation.Mode.allCases.enumerated() {
       clients.consumers.groups.append(ConsumerGroups.Group(mode: mode))
       let member = ConsumerGroups.Member(group: index)

@@ -135,9 +135,9 @@ extension Simulation {
       case 4..<8: schedule(.reply(member, .acknowledge, [mark]), in: 200...700)
       case 8..<18: schedule(.reply(member, .reject, [mark]), in: 1...20)
       case 18..<20: schedule(.reply(member, .final, [mark]), in: 1...20)
-      case 20..<25 where oracle.version.follows(.deliveriesCanBeExtended):
+      case 20..<25:
         schedule(.reply(member, .release, [mark]), in: 1...20)
-      case 25..<27 where oracle.version.follows(.deliveriesCanBeExtended):
+      case 25..<27:
         schedule(.reply(member, .extend, [mark]), in: 1...300)
         schedule(.reply(member, .acknowledge, [mark]), in: 200...700)
       default: done.append(mark)

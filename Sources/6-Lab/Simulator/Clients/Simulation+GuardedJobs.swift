@@ -49,8 +49,7 @@ extension Simulation {
       ask(Command(CommandHeader(kind, principal: "test"), body: request.encoded()), .freeze)
     }
     queue.add(.client(.guardedJobs), at: now + .milliseconds(700))
-    guard let leader, var replica = nodes[leader].replicaBox?.read({ $0 }),
-      replica.machine.version.follows(.deduplicationAndApproval)
+    guard let leader, var replica = nodes[leader].replicaBox?.read({ $0 })
     else { return }
     let known = Set(replica.machine.oldestJobs(.max).map(\.name))
     guard GuardedJobs.all.allSatisfy({ known.contains($0.name) }) else {

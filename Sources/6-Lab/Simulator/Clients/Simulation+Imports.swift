@@ -26,7 +26,6 @@ extension Simulation {
     // Sometimes the next batch is sent before this one is complete.
     let pause = random.clients.happens(300) ? 20 : random.clients.draw(200...1_500)
     queue.add(.client(.batch), at: now + .milliseconds(Int64(pause)))
-    guard oracle.version.follows(.longWorkInSteps) else { return }
     let size = Int(random.clients.draw(1_001...1_200))
     var request = EnqueueRequest(job: Importer.job)
     request.delay = .hours(24 * 300)

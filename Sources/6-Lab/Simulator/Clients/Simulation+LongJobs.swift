@@ -18,7 +18,7 @@ extension Simulation {
     let (outlasts, isOnce) = ([1, 3].contains(seed / 4 % 6), [3, 5].contains(seed / 4 % 6))
     guard outlasts || isOnce, !clients.isClosing else { return }
     guard let leader, let version = nodes[leader].replicaBox?.summary.version,
-      version.follows(.lossPolicies), !worksByCommand || version.follows(.commandsStartOnce)
+      !worksByCommand || version.follows(.commandsStartOnce)
     else { return queue.add(.client(.restrictWork), at: now + .milliseconds(200)) }
     var request = UpdateJobRequest(job: Job(name: Clients.work))
     if outlasts {

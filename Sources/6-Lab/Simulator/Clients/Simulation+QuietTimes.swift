@@ -30,7 +30,7 @@ extension Simulation {
     let box = leader.flatMap { nodes[$0].replicaBox }
     let isSetUp = box?.read { $0.machine.schedule(named: QuietJob.schedule) != nil } ?? false
     queue.add(.client(.keepQuiet), at: now + .milliseconds(isSetUp ? 2_300 : 300))
-    guard let box, box.summary.version.follows(.scheduleOptions) else { return }
+    guard box != nil else { return }
     let name = QuietJob.name
     var calendar = Calendar(name: name, windows: QuietJob.windows(every: QuietJob.calendarPeriod))
     guard isSetUp else {

@@ -38,8 +38,7 @@ extension Simulation {
   /// changes one of them.
   func driveWatchedJobs() {
     queue.add(.client(.watchedJobs), at: now + .milliseconds(isHealed ? 200 : 500))
-    guard let leader, let machine = nodes[leader].replicaBox?.read({ $0.machine }),
-      machine.version.follows(.jobHealth)
+    guard let leader, let machine = nodes[leader].replicaBox?.read({ $0.machine })
     else { return }
     let jobs = (WatchedJobs.scheduled + [WatchedJobs.step]).compactMap {
       machine.answer(.getJob, GetJobRequest(job: $0), as: Job.self)
@@ -64,7 +63,7 @@ extension Simulation {
       }
     } else if WatchedJobs.schedules.allSatisfy({ machine.schedule(named: $0) != nil }) {
       changeWatchedJob()
-      if handlesIncidents, machine.version.follows(.incidents) { handleIncident(in: machine) }
+      if handlesIncidents { handleIncident(in: machine) }
     } else {
       setUpWatchedJobs(hasJobs: !jobs.isEmpty)
     }

@@ -23,7 +23,7 @@ struct SimulatedDisk {
   }
 
   /// Writes the log of a node that founds a cluster.
-  mutating func writeFoundingLog(_ founding: RestoredState) {
+  mutating func writeFoundingLog(_ founding: RestoredState, followedBy tail: [JournalEntry] = []) {
     _ = log.open(applied: .zero)
     var batch = LogBatch()
     batch.hardState = HardState(term: founding.hardState.term)
@@ -33,6 +33,7 @@ struct SimulatedDisk {
           term: entry.term, index: entry.index, kind: entry.kind.rawValue,
           payload: placed.configuration.encoded()))
     }
+    batch.entries += tail
     log.append(batch, nil)
     while true {
       switch log.proceed() {

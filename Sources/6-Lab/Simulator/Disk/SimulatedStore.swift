@@ -19,6 +19,12 @@ struct SimulatedStore {
     merge(from: flushed)
   }
 
+  /// Writes the last change of each key.
+  mutating func write(unsorted changes: [Change], _ configurations: [PlacedConfiguration] = []) {
+    let newest = Dictionary(changes.map { ($0.key, $0) }) { _, later in later }
+    write(newest.values.sorted { KeyOrder.isBefore($0.key, $1.key) }, configurations)
+  }
+
   mutating func flush() {
     flushedConfigurations = configurations
     guard flushed < runs.count else { return }

@@ -73,6 +73,9 @@ public enum FaultKind: Int, CaseIterable, Sendable {
 
   /// A minority of the initial nodes has clocks that are hours off, and other nodes are far away.
   case wrongClocks
+  /// The initial nodes have the data of an earlier release, which a leader must convert. With `kill`, the
+  /// steps of a conversion are interrupted.
+  case earlierData
 
   // Only liveness runs have these faults, and they never end.
   /// Links drop packets above 1,400 bytes, as with a wrong MTU.

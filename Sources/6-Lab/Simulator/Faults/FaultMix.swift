@@ -1,5 +1,6 @@
 import Raft
 import Replica
+import StateMachine
 import Units
 
 /// The faults and limits that a seed draws before a run begins. Faults are injected every 20 to 120
@@ -49,6 +50,8 @@ struct FaultMix: Sendable {
   /// Whether operators run flows and interfere with them.
   var hasFlows = false
   var sendsPulses = false
+  /// Whether the cluster stays at the previous machine version, as it does during an upgrade.
+  var keepsVersion = false
   /// Nil unless this is a liveness run.
   var liveness: LivenessPlan?
   /// The time from the end of the faults until clients stop starting calls.
@@ -76,6 +79,7 @@ struct FaultMix: Sendable {
     consumes = false
     hasFlows = false
     sendsPulses = false
+    limits.foundingVersion = StateMachine.newestVersion
     limits.overlayAge = .milliseconds(20)
     limits.flushAge = .milliseconds(200)
     limits.tailEntries = 8
@@ -106,6 +110,8 @@ extension FaultMix {
     consumes = seed % 15 == 3
     imports = seed % 16 == 5
     hasFlows = seed % 16 == 13 || options.hasFlows
+    keepsVersion = seed % 16 == 14
+    if seed % 8 == 6 { limits.foundingVersion = StateMachine.oldestVersion }
     // Flows cost about as much as a larger cluster under a full load, so they take its place.
     if hasFlows { (nodes, load) = (3, 100) }
     // Otherwise, every large batch would get a segment of its own.
@@ -184,6 +190,7 @@ extension FaultMix {
     case .syncError, .fullDisk, .blackout, .wipe, .readError, .clockJump, .foreigner: 20
     case .busyLoop, .hungLoop, .stuckConnection, .latePulse: 20
     case .wrongClocks: 10
+    case .earlierData: 15
     default: 33
     }
   }
@@ -218,6 +225,7 @@ extension FaultMix {
     case .foreigner: 1...30
     case .busyLoop, .hungLoop, .stuckConnection: 5...25
     case .latePulse: 50...600
+    case .earlierData: 50...400
     case .lostLargePackets, .mixedLinks, .limpingLoop, .slowLogWrite, .slowLogRead, .slowStateWrite,
       .slowStateRead, .slowCluster:
       0...0

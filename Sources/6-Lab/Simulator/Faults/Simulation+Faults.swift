@@ -13,6 +13,7 @@ extension Simulation {
     if !nodes[index].isRunning, now >= nodes[index].downUntil, random.faults.happens(400) {
       boot(index)
     }
+    guard !pausesFaults else { return }
     injectProcessFaults(index)
     injectNetworkFaults(index)
     injectClockFaults(index)

@@ -54,7 +54,7 @@ final class SimulatedNode {
   var turnIsOpen = false
   /// When the state's thread will have finished its queued work.
   var stateFree = Monotonic.zero
-  /// A snapshot whose store is installed and whose log is being reset.
+  /// A snapshot or a converted state whose store is installed, until the replica is told.
   var installing: (position: LogPosition, machine: StateMachine)?
   /// The store that is installed after the log's reset. Used only with a known bug.
   var lateStore: SimulatedStore?
@@ -102,6 +102,7 @@ enum StateWork {
   case checkpoint(CheckpointID)
   case read(StoreReadID, [StoreRead], generation: Int)
   case install(ReceivedSnapshotID, SnapshotMeta, keepsLog: Bool)
+  case conversion(ConversionStep)
 }
 
 /// A call that the simulation itself makes, as an operator or as a node that joins.

@@ -46,7 +46,7 @@ extension Simulation {
       + diskDelay(.slowLogWrite, index) + diskDelay(.slowCluster, index)
   }
 
-  private func mayCrash(_ index: Int) -> Bool { !mix.isSteady || steady?.victim == index }
+  func mayCrash(_ index: Int) -> Bool { !mix.isSteady || steady?.victim == index }
 
   /// Sometimes cuts the power during a sync, because a power loss at a random time rarely hits
   /// half-written data.
@@ -148,6 +148,7 @@ extension Simulation {
       step(index, .storeRead(id, reads.map { nodes[index].disk.store.read($0) }))
     case .install(let id, let meta, let keepsLog):
       install(id, meta, keepsLog: keepsLog, at: index)
+    case .conversion(let step): run(step, at: index)
     }
   }
 

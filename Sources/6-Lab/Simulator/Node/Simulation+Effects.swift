@@ -60,6 +60,9 @@ extension Simulation {
       deliverLater(position, .evaluated(id, query.resume(found)), 1...500)
     case .install(let id, let meta, let keepsLog):
       enqueue(.install(id, meta, keepsLog: keepsLog), at: position)
+    case .tryConversion(let last, let term):
+      enqueue(.conversion(.copy(through: last, trialIn: term)), at: position)
+    case .convert(let last): enqueue(.conversion(.copy(through: last, trialIn: nil)), at: position)
     case .answer(let call, let answer):
       if let operatorCall = nodes[position].operatorCalls.removeValue(forKey: call) {
         return receive(answer, of: operatorCall)

@@ -17,9 +17,11 @@ extension Simulation {
     founding.configurations = [
       PlacedConfiguration(index: LogIndex(1), configuration: configuration)
     ]
+    let earlier = mix.rate(.earlierData) > 0 ? earlierLog(of: members) : []
     for member in members {
       var disk = newDisk()
-      disk.writeFoundingLog(founding)
+      let tail = writeEarlierStore(earlier, founding, to: &disk.store)
+      disk.writeFoundingLog(founding, followedBy: tail)
       addMachine(
         SimulatedNode(
           id: member.id, incarnation: member.incarnation, name: "node\(member.id.rawValue)",

@@ -51,6 +51,11 @@ struct Oracle {
       ? LogPosition(term: committed[Int(index.rawValue)].entry, index: index.next()) : nil
   }
 
+  /// Records the entries that an earlier release committed before the run, all in the first term.
+  mutating func assumeCommitted(_ count: Int) {
+    committed = Array(repeating: (Term(1), Term(1)), count: count)
+  }
+
   /// Records a violation. Only the first one is kept.
   mutating func fail(_ what: String) { if violation == nil { violation = what } }
 

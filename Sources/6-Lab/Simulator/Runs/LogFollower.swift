@@ -1,3 +1,4 @@
+import Conversion
 import Messages
 import Raft
 import Replica
@@ -46,9 +47,14 @@ struct LogFollower {
       machine.advance(index: entry.index, term: entry.term)
       return ([], output)
     }
-    machine.apply(index: entry.index, term: entry.term, batch: batch, into: &output)
-    let newest = Dictionary(output.changes.map { ($0.key, $0) }) { _, later in later }
-    store.write(newest.values.sorted { KeyOrder.isBefore($0.key, $1.key) }, [])
+    if machine.needsConversion(toApply: batch) {
+      var converter = Converter(machine, cluster: "")
+      converter.apply(index: entry.index, term: entry.term, batch: batch, into: &output)
+      machine = converter.machine
+    } else {
+      machine.apply(index: entry.index, term: entry.term, batch: batch, into: &output)
+    }
+    store.write(unsorted: Array(output.changes))
     let accepted = zip(entry.commands, output.outcomes).compactMap { item, outcome -> Accepted? in
       guard case .success = outcome, let kind = CommandKind(rawValue: item.kind) else { return nil }
       return Accepted(

@@ -70,15 +70,15 @@ struct RunJobs {
     if job.runsCommands {
       job.timeouts = Timeouts(withoutContact: revision % 6 == 0 ? .seconds(1) : .zero)
     }
-    if version.follows(.editions), revision % 2 == 0 { job.edition = Edition.only }
-    job.steps = Self.statingUndoes(job.steps, at: version)
+    if revision % 2 == 0 { job.edition = Edition.only }
+    job.steps = Self.statingUndoes(job.steps)
     return job
   }
 
-  private static func statingUndoes(_ steps: [FlowStep], at version: UInt32) -> [FlowStep] {
+  private static func statingUndoes(_ steps: [FlowStep]) -> [FlowStep] {
     steps.map { step in
       var step = step
-      step.undoesAll = step.isCleanup && version.follows(.editions)
+      step.undoesAll = step.isCleanup
       return step
     }
   }
@@ -90,7 +90,7 @@ struct RunJobs {
     var rollout = Job(name: Self.moduleRollout)
     let hasTask = !mayOmitTask || random.happens(850)
     rollout.steps = Self.statingUndoes(
-      steps(running: hasTask ? [Self.moduleTask] : []), at: version)
+      steps(running: hasTask ? [Self.moduleTask] : []))
     rollout.target = target(at: version)
     if random.happens(400) { task.approval = Approval(by: .operator, notSelf: true) }
     if random.happens(400) { rollout.approval = Approval(by: .operator, notSelf: true) }

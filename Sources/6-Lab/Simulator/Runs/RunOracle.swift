@@ -202,7 +202,7 @@ struct RunOracle {
       run.schedule = "the schedule \(record.schedule) of \(part.job)"
     }
     (runs[id], parts[id]) = (run, part)
-    if run.isRequeued, isFlow(id), follower.machine.version.follows(.plannedRequeues) {
+    if run.isRequeued, isFlow(id) {
       // The requeue has fixed the run at some point of this entry.
       let (definitions, schedule) = (duringEntry, runs[source]?.schedule)
       runs[id]?.definitions = definitions

@@ -176,7 +176,7 @@ extension Simulation {
     ]
     let mask =
       [job.steps.isEmpty ? "command" : "steps"] + fields
-      + (runsVersion.follows(.editions) ? ["edition"] : [])
+      + ["edition"]
     send(.updateJob, UpdateJobRequest(job: job, updateMask: mask))
   }
 

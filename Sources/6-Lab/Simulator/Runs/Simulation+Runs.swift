@@ -14,7 +14,7 @@ struct RunOperators {
 
   var jobs: RunJobs
   var oracle = RunOracle()
-  /// Nil until the cluster has reached machine version 10.
+  /// Nil until the cluster has had a leader that is ready.
   var follower: LogFollower?
   /// The commands of every entry that a node has appended and the follower has not yet applied.
   var batches: [LogPosition: Bytes?] = [:]
@@ -37,8 +37,7 @@ extension Simulation {
   func operateRuns() {
     queue.add(.client(.operateRuns), at: now + .milliseconds(Int64(random.runs.draw(20...60))))
     if runs.follower == nil, let leader,
-      let machine = nodes[leader].replicaBox?.read({ $0.machine }),
-      machine.version.follows(.fixedRuns)
+      let machine = nodes[leader].replicaBox?.read({ $0.machine })
     {
       runs.follower = LogFollower(machine)
     }
@@ -77,22 +76,9 @@ extension Simulation {
 
   // MARK: The end
 
-  /// A session that was opened before the machine version rose has no capabilities. A real worker learns
-  /// that from its next beat, and declares them again.
-  private func declareMissingCapabilities() {
-    let capabilities = ClientCommands.capabilities
-    for session in runs.follower?.machine.allSessions ?? []
-    where session.capabilities != capabilities {
-      var header = CommandHeader(.setCapabilities, principal: "test")
-      header.session = session.id
-      ask(Command(header, body: capabilities.encoded()), .freeze)
-    }
-  }
-
   /// Checks that every run ends, and that nothing keeps a job or a schedule afterwards.
   func drainRuns() {
     guard runs.follower != nil else { return }
-    declareMissingCapabilities()
     var isIdle: Bool { runs.oracle.live.isEmpty && openFlows.isEmpty }
     guard wait(until: { isIdle && activeSchedules.isEmpty }) else {
       let waiting = runs.oracle.live.suffix(3).compactMap { runs.follower?.execution($0) }.map {

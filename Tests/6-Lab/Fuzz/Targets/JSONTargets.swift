@@ -136,7 +136,7 @@ extension FuzzTarget {
       // A node refuses NUL characters before it reads a manifest.
       let hasNUL = text.contains(Bytes(#"\u0000"#.utf8))
       // An upgrade replays entries of earlier versions.
-      _ = ManifestCheck(text, at: 1 + UInt32(input.count) % StateMachine.newestVersion)
+      _ = ManifestCheck(text, at: StateMachine.oldestVersion + UInt32(input.count % 2))
       let check = ManifestCheck(text)
       if let refusal = check.refusals.first {
         return .refused(ManifestCheck.pointer(refusal).lowercased().replacing("/", with: " "))

@@ -10,6 +10,7 @@ from typing import Any
 
 import outside
 from api import Api, plain, span
+from comparison import identity
 from kit import (
     FILES,
     IS_WRITING,
@@ -29,7 +30,7 @@ from kit import (
     start_single_node,
     start_worker,
 )
-from records import compare, identity, jobs, listed, record, schedules
+from records import compare, jobs, listed, record, schedules
 from tokens import bearer, digest
 from verdict import check, covers, same, until
 

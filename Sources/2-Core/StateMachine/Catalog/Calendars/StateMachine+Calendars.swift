@@ -83,7 +83,7 @@ extension StateMachine {
     try table.check(merged, "calendar", at: version)
     // Days that an earlier release accepted are kept, so that their calendar can still be changed.
     for (index, line) in merged.days.prefix(CalendarDays.maxCount).enumerated()
-    where version.follows(.spacedDayRangesAreRejected) && CalendarDays.isSpacedRange(line)
+    where version.follows(settled: .spacedDayRangesAreRejected) && CalendarDays.isSpacedRange(line)
       && !base.days.contains(line)
     {
       throw .calendar(CalendarRefusal(.badDay, line, field: "calendar.days[\(index)]"))

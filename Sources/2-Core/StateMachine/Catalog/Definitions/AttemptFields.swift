@@ -39,7 +39,7 @@ extension FieldTable<Job> {
       .durationOrZero(max: AttemptCheck.maxGrace), check: durationCheck(max: AttemptCheck.maxGrace)),
     row(
       "timeouts.max_overrun", \.timeouts.orEmpty.maxOverrun, "maxOverrun",
-      .durationOrZero(max: maxDuration), since: .v12, check: durationCheck(max: maxDuration)),
+      .durationOrZero(max: maxDuration), check: durationCheck(max: maxDuration)),
   ]
 
   private static let logs: [JobField] = [

@@ -11,12 +11,6 @@ struct DefinitionField<Message: WireMessage>: Sendable {
   let isSame: @Sendable (Message, Message) -> Bool
   /// Throws a refusal if the value is invalid. `field` is the value's path in the request.
   var check: @Sendable (Message, _ field: String) throws(Refusal) -> Void = { _, _ in }
-  /// Replaces `check` under machine versions before the given rule, whose refusals must not change.
-  var earlierCheck:
-    (
-      before: VersionRule,
-      check: @Sendable (Message, String, _ version: UInt32) throws(Refusal) -> Void
-    )?
   var manifest: InManifest?
 
   /// The location of the field in a manifest.
@@ -31,20 +25,13 @@ struct DefinitionField<Message: WireMessage>: Sendable {
   /// Whether the field belongs to the message itself rather than to a nested message.
   var isTopLevel: Bool { !path.utf8.contains(UInt8(ascii: ".")) }
 
-  func check(_ message: Message, _ field: String, at version: UInt32) throws(Refusal) {
-    guard let earlierCheck, !version.follows(earlierCheck.before) else {
-      return try check(message, field)
-    }
-    try earlierCheck.check(message, field, version)
-  }
-
   func contains(_ other: Self) -> Bool { other.path.utf8.starts(with: "\(path).".utf8) }
 }
 
 extension DefinitionField {
   init<Value: Equatable & Sendable>(
     _ path: String, _ member: any WritableKeyPath<Message, Value> & Sendable,
-    since: MachineVersion = .v1, manifest: ManifestEntry<Value>? = nil,
+    since: MachineVersion = .v12, manifest: ManifestEntry<Value>? = nil,
     check: (@Sendable (Value, _ field: String) throws(Refusal) -> Void)? = nil
   ) {
     self.init(
@@ -117,7 +104,7 @@ struct FieldTable<Message: WireMessage>: Sendable {
 
   func check(_ message: Message, _ path: String, at version: UInt32) throws(Refusal) {
     for field in fields where version >= field.since {
-      try field.check(message, "\(path).\(field.path)", at: version)
+      try field.check(message, "\(path).\(field.path)")
     }
   }
 

@@ -6,7 +6,7 @@ extension FieldTable<Job> {
   static let flows: [JobField] = [
     steps,
     row("child_policy", \.childPolicy, "childPolicy", .choice),
-    row("workspace", \.workspace, "workspace", .flag, since: .v11),
+    row("workspace", \.workspace, "workspace", .flag),
     target,
     row("target.mode", \.target.orEmpty.mode, "target/mode", .choice),
     row("target.count", \.target.orEmpty.count, "target/count", .number(1...10_000)),
@@ -22,16 +22,14 @@ extension FieldTable<Job> {
       "target.seen_within", \.target.orEmpty.seenWithin, "target/seenWithin",
       .durationOrZero(max: maxDuration)),
     row(
-      "target.wave_percent", \.target.orEmpty.wavePercent, "target/wavePercent", .number(0...100),
-      since: .v10),
-    row(
-      "target.canary", \.target.orEmpty.canary, "target/canary", .number(0...10_000), since: .v10),
+      "target.wave_percent", \.target.orEmpty.wavePercent, "target/wavePercent", .number(0...100)),
+    row("target.canary", \.target.orEmpty.canary, "target/canary", .number(0...10_000)),
   ]
 
   /// In a manifest, `wave` is a number of hosts or a percentage such as `"25%"`.
   private static var wave: JobField {
-    var field = JobField("target.wave", \.target.orEmpty.wave, since: .v9)
-    let key = ManifestKey("wave", .numberOrPercent(0...10_000), "", "", since: .v9)
+    var field = JobField("target.wave", \.target.orEmpty.wave)
+    let key = ManifestKey("wave", .numberOrPercent(0...10_000), "", "")
     field.manifest = JobField.InManifest(objects: ["target"], key: key) {
       object, job throws(Refusal) in
       if let percent = try object.percent(key.name) {
@@ -51,16 +49,7 @@ extension FieldTable<Job> {
 
   private static var steps: JobField {
     var field = row("steps", \.steps, "steps", .steps)
-    field.check = { job, path throws(Refusal) in
-      try FlowCheck.steps(of: job, path, at: VersionRule.sixRules.since.rawValue)
-    }
-    field.earlierCheck = (
-      .sixRules,
-      { job, path, version throws(Refusal) in
-        try FlowCheck.steps(
-          of: job, path, at: min(version, VersionRule.stepsOnHosts.since.rawValue))
-      }
-    )
+    field.check = FlowCheck.steps(of:_:)
     return field
   }
 
@@ -95,7 +84,7 @@ extension ManifestValue<[FlowStep]> {
         step.retryDelay = try item.duration("retryDelay", min: .zero)
         step.condition = try item.text("condition") ?? ""
         let word = try? item.string("undoes")
-        let isAll = word == "all" && item.version.follows(.oneDefinitionLanguage)
+        let isAll = word == "all"
         let undone = isAll ? nil : word == "none" ? [] : try item.texts("undoes")
         step.undoes = undone ?? []
         step.undoesAll = try item.flag("undoesAll") == true || isAll
@@ -137,92 +126,85 @@ extension ManifestPart {
       """
       A shell command to run instead of another job. It uses the settings of the job that defines \
       the step, such as its user, environment, secrets and placement.
-      """, since: .v10),
+      """),
     ManifestKey(
       "when", ManifestValue<FlowStep.When>.choice.kind, "success",
       """
       The outcome of the earlier steps under which the step runs. A `failure` or `always` step \
       without `needs` waits for the flow's other steps.
-      """, since: .v10),
+      """),
     ManifestKey(
       "allowFailure", .flag, "false",
-      "Count a failure of this step as a success, for the flow and for the steps that need it.",
-      since: .v10),
+      "Count a failure of this step as a success, for the flow and for the steps that need it."),
     ManifestKey(
       "forEach", .text(maximum: 1_024), "none",
       """
       Run the step once for each item of the list at `/payload/KEY`, `/results/STEP/KEY` or \
       `/outputs/STEP/NAME`. An output is a JSON list, or has one item on each line.
-      """, since: .v10),
+      """),
     ManifestKey(
       "parallel", .number(0...Int64(FlowCheck.maxWidth)), "no limit",
-      "The maximum number of the items of `forEach` that run at the same time.", since: .v10),
+      "The maximum number of the items of `forEach` that run at the same time."),
     ManifestKey(
       "on", .text(maximum: LabelSelector.maxBytes),
       "the run's host, or the `on` of the steps that it undoes",
       """
       A host name or a label selector for the workers that run this step. In a flow that runs host \
       by host, the step runs there on behalf of the current host.
-      """, since: .v10),
+      """),
     ManifestKey(
       "timeout", .duration(maximum: FlowCheck.maxDuration), "the job's timeout",
-      "The time limit for each attempt of the step.", since: .v10),
+      "The time limit for each attempt of the step."),
     ManifestKey(
       "retries", .number(0...1_000), "the job's retries",
-      "The number of retries of the step. A sub-flow is retried as a whole.",
-      since: .v10),
+      "The number of retries of the step. A sub-flow is retried as a whole."),
     ManifestKey(
       "retryDelay", .duration(maximum: FlowCheck.maxDuration), "the job's delay",
-      "The delay before the step's first retry.", since: .v11),
+      "The delay before the step's first retry."),
     ManifestKey(
       "condition", .text(maximum: 1_024), "none",
-      "A filter, such as `params.env = prod`. The step is skipped unless it matches.", since: .v11),
+      "A filter, such as `params.env = prod`. The step is skipped unless it matches."),
     ManifestKey(
       "undoes", .texts, "none; a cleanup step requires the key",
       """
       The steps whose work this cleanup step undoes. Instead of the list, write `none`, or `all` for \
       all steps that it depends on.
-      """, since: .v11),
-    ManifestKey("undoesNothing", .flag, "false", "The same as `undoes: none`.", since: .v11),
+      """),
+    ManifestKey("undoesNothing", .flag, "false", "The same as `undoes: none`."),
     ManifestKey(
       "user", .text(maximum: LaunchCheck.maxUserBytes), "the job's user",
-      "The user that the command runs as.", since: .v11),
+      "The user that the command runs as."),
+    ManifestKey("environment", .labels, "none", "Variables that add to or override the job's."),
     ManifestKey(
-      "environment", .labels, "none", "Variables that add to or override the job's.", since: .v11),
-    ManifestKey(
-      "secrets", .list(.secret), "none", "Secrets that only this step's command receives.",
-      since: .v11),
+      "secrets", .list(.secret), "none", "Secrets that only this step's command receives."),
     ManifestKey(
       "launcher", .text(maximum: LauncherName.maxBytes), "the job's launcher",
-      "The launcher of the command. It replaces the job's launcher and all its options.",
-      since: .v11),
-    ManifestKey(
-      "launcherOptions", .labels, "none", "Options for the command's launcher.", since: .v11),
-    ManifestKey("undoesAll", .flag, "", "", since: .v12).removed,
+      "The launcher of the command. It replaces the job's launcher and all its options."),
+    ManifestKey("launcherOptions", .labels, "none", "Options for the command's launcher."),
+    ManifestKey("undoesAll", .flag, "", "").removed,
     ManifestKey(
       "inputs", .labels, "none",
       """
       Values that the step receives under these names. Each comes from `outputs.STEP.NAME`, \
       `params.NAME`, `payload.PATH`, `item` or `item.PATH`.
-      """, since: .v12),
+      """),
     ManifestKey(
       "spread", .flag, "false, unless the step's job chooses its own workers",
-      "Run the step and its items on any host that the flow's placement selects.", since: .v12),
+      "Run the step and its items on any host that the flow's placement selects."),
     ManifestKey(
       "shareWorkspace", .flag, "false for a job with steps",
-      "Let the step's job use the run's workspace, if both jobs have `workspace`.", since: .v12),
+      "Let the step's job use the run's workspace, if both jobs have `workspace`."),
     ManifestKey(
       "repeatOnChange", .flag, "true",
-      "Make a requeue repeat this step if its inputs then differ.", since: .v12),
-    ManifestKey("retryScope", ManifestValue<FlowStep.RetryScope>.choice.kind, "", "", since: .v12)
+      "Make a requeue repeat this step if its inputs then differ."),
+    ManifestKey("retryScope", ManifestValue<FlowStep.RetryScope>.choice.kind, "", "")
       .removed,
     ManifestKey(
       "expectReboot", .flag, "false",
-      "The command reboots its host. The step succeeds when the host is back with a new boot ID.",
-      since: .v12),
+      "The command reboots its host. The step succeeds when the host is back with a new boot ID."),
     ManifestKey(
       "keepBackground", .flag, "the job's setting",
-      "Leave the command's background processes running after it has exited.", since: .v12),
+      "Leave the command's background processes running after it has exited."),
     ManifestKey(
       "stopOnError", .flag, "the job's setting", "Stop the command at its first failure.",
       since: .v13),
@@ -237,14 +219,12 @@ extension Manifest {
   }
 
   /// Fills in the default mode of the job's target, and validates the target and the steps.
-  static func completeFlow(of job: inout Job, _ item: ManifestObject, at version: UInt32)
-    throws(Refusal)
-  {
+  static func completeFlow(of job: inout Job, _ item: ManifestObject) throws(Refusal) {
     if item.gives("target"), job.target.orEmpty.mode == .unspecified {
       job.target.orEmpty.mode = job.target.orEmpty.count > 0 ? .count : .all
     }
     try FlowCheck.target(job.target, item.field("target"))
-    try FlowCheck.steps(of: job, item.field("steps"), at: version)
+    try FlowCheck.steps(of: job, item.field("steps"))
     guard item.gives("steps"), job.handler.isEmpty, !job.isCommand else { return }
     if job.steps.isEmpty { throw .required(item.field("steps")) }
     if job.name.isEmpty { throw .required(item.field("name")) }

@@ -26,24 +26,22 @@ extension FieldTable<Job> {
   ]
 
   private static let retry: [JobField] = [
-    JobField("retry", \.retry, manifest: .init("retry", .object(.retry), since: .v9)),
+    JobField("retry", \.retry, manifest: .init("retry", .object(.retry))),
     JobField(
-      "retry.retries", \.retry.orEmpty.retries, since: .v6,
+      "retry.retries", \.retry.orEmpty.retries,
       manifest: .init("retries", .optional(.number(0...1_000)))),
+    JobField("retry.backoff", \.retry.orEmpty.backoff, manifest: .init("retry/backoff", .choice)),
     JobField(
-      "retry.backoff", \.retry.orEmpty.backoff, since: .v9,
-      manifest: .init("retry/backoff", .choice)),
-    JobField(
-      "retry.delay", \.retry.orEmpty.delay, since: .v9,
+      "retry.delay", \.retry.orEmpty.delay,
       manifest: .init("retry/delay", .durationOrZero(max: maxDuration))),
     JobField(
-      "retry.max_delay", \.retry.orEmpty.maxDelay, since: .v9,
+      "retry.max_delay", \.retry.orEmpty.maxDelay,
       manifest: .init("retry/maxDelay", .durationOrZero(max: maxDuration))),
     JobField(
-      "retry.jitter_percent", \.retry.orEmpty.jitterPercent, since: .v9,
+      "retry.jitter_percent", \.retry.orEmpty.jitterPercent,
       manifest: .init("retry/jitterPercent", .number(0...100))),
     JobField(
-      "retry.on_lost", \.retry.orEmpty.onLost, since: .v9, manifest: .init("retry/onLost", .choice),
+      "retry.on_lost", \.retry.orEmpty.onLost, manifest: .init("retry/onLost", .choice),
       check: { value, field throws(Refusal) in
         if case .unrecognized(let number) = value { throw .unknownValue(field, value: number) }
       }),
@@ -52,14 +50,14 @@ extension FieldTable<Job> {
   private static let timeouts: [JobField] = [
     JobField("timeouts", \.timeouts),
     JobField(
-      "timeouts.attempt", \.timeouts.orEmpty.attempt, since: .v6,
+      "timeouts.attempt", \.timeouts.orEmpty.attempt,
       manifest: .init("timeout", .duration(max: maxDuration))),
     JobField(
-      "timeouts.start_within", \.timeouts.orEmpty.startWithin, since: .v9,
-      manifest: .init("startWithin", .duration(max: .hours(24 * 366)), since: .v9)),
+      "timeouts.start_within", \.timeouts.orEmpty.startWithin,
+      manifest: .init("startWithin", .duration(max: .hours(24 * 366)))),
     JobField(
-      "timeouts.without_contact", \.timeouts.orEmpty.withoutContact, since: .v9,
-      manifest: .init("withoutContact", .outage, since: .v9),
+      "timeouts.without_contact", \.timeouts.orEmpty.withoutContact,
+      manifest: .init("withoutContact", .outage),
       check: { value, field throws(Refusal) in _ = try Bounds.check(span: value, field, maxDuration)
       }
     ),
@@ -68,7 +66,7 @@ extension FieldTable<Job> {
   private static let concurrency: [JobField] = [
     JobField("concurrency", \.concurrency),
     JobField(
-      "concurrency.limit", \.concurrency.orEmpty.limit, since: .v9,
+      "concurrency.limit", \.concurrency.orEmpty.limit,
       manifest: .init("concurrency", .number(0...1_000_000))),
   ]
 
@@ -77,71 +75,67 @@ extension FieldTable<Job> {
       "schedule", \.schedule,
       manifest: .init("schedule", .text(max: ScheduleValidation.maxExpressionBytes))),
     JobField("zone", \.zone, manifest: .init("timezone", .text(max: 255))),
-    JobField("labels", \.labels, manifest: .init("labels", .labels, since: .v9)),
+    JobField("labels", \.labels, manifest: .init("labels", .labels)),
     JobField(
-      "import_record", \.importRecord, since: .v10,
+      "import_record", \.importRecord,
       check: { record, field throws(Refusal) in try Bounds.check(text: record, field, 16 << 10) }),
   ]
 
   /// The fields that make a job a listener. `Listener.check` validates them together.
   static let listening: [JobField] = [
-    row("event", \.event, "event", .text(max: 255), since: .v12),
-    row("filter", \.filter, "filter", .text(max: Filter.maxBytes), since: .v12),
-    row("coalesce", \.coalesce, "coalesce", .flag, since: .v12),
-    row("reenter", \.reenter, "reenter", .number(0...1_000), since: .v12),
-    row("include_parts", \.includeParts, "includeParts", .optional(.flag), since: .v12),
+    row("event", \.event, "event", .text(max: 255)),
+    row("filter", \.filter, "filter", .text(max: Filter.maxBytes)),
+    row("coalesce", \.coalesce, "coalesce", .flag),
+    row("reenter", \.reenter, "reenter", .number(0...1_000)),
+    row("include_parts", \.includeParts, "includeParts", .optional(.flag)),
   ]
 
   private static let resources: [JobField] = [
     JobField("resources", \.resources, manifest: .init("resources", .object(.resources))),
     JobField(
-      "resources.memory_bytes", \.resources.orEmpty.memoryBytes, since: .v9,
+      "resources.memory_bytes", \.resources.orEmpty.memoryBytes,
       manifest: .init("resources/memoryBytes", .bytes)),
     JobField(
-      "resources.cpu_time", \.resources.orEmpty.cpuTime, since: .v9,
+      "resources.cpu_time", \.resources.orEmpty.cpuTime,
       manifest: .init("resources/cpuMilliseconds", .duration(max: maxDuration))),
     JobField(
-      "resources.processes", \.resources.orEmpty.processes, since: .v9,
+      "resources.processes", \.resources.orEmpty.processes,
       manifest: .init("resources/processes", .number(1...1_000_000))),
     JobField(
-      "resources.open_files", \.resources.orEmpty.openFiles, since: .v9,
+      "resources.open_files", \.resources.orEmpty.openFiles,
       manifest: .init("resources/openFiles", .number(1...1_000_000))),
     JobField(
-      "resources.file_bytes", \.resources.orEmpty.fileBytes, since: .v9,
+      "resources.file_bytes", \.resources.orEmpty.fileBytes,
       manifest: .init(
         "resources/fileBytes", .bytes
       )),
     JobField(
-      "resources.scratch_bytes", \.resources.orEmpty.scratchBytes, since: .v9,
-      manifest: .init("resources/scratchBytes", .bytes, since: .v9)),
+      "resources.scratch_bytes", \.resources.orEmpty.scratchBytes,
+      manifest: .init("resources/scratchBytes", .bytes)),
     JobField(
-      "resources.cpu_permille", \.resources.orEmpty.cpuPermille, since: .v9,
-      manifest: .init("resources/cpuPermille", .number(1...1_000_000), since: .v9)),
+      "resources.cpu_permille", \.resources.orEmpty.cpuPermille,
+      manifest: .init("resources/cpuPermille", .number(1...1_000_000))),
     JobField(
-      "resources.network", \.resources.orEmpty.network, since: .v9,
-      manifest: .init("resources/network", .flag, since: .v9)),
+      "resources.network", \.resources.orEmpty.network,
+      manifest: .init("resources/network", .flag)),
     JobField(
-      "resources.strict", \.resources.orEmpty.strict, since: .v9,
-      manifest: .init("resources/strict", .flag, since: .v9)),
+      "resources.strict", \.resources.orEmpty.strict, manifest: .init("resources/strict", .flag)),
   ]
 
   private static let payloads: [JobField] = [
     JobField(
-      "payload_schema", \.payloadSchema, since: .v6,
-      manifest: .init("payloadSchema", .json(max: JobValidation.maxSchemaBytes), since: .v6)),
-    JobField(
-      "indexed_labels", \.indexedLabels, since: .v6,
-      manifest: .init("indexedLabels", .indexedLabels, since: .v6)),
+      "payload_schema", \.payloadSchema,
+      manifest: .init("payloadSchema", .json(max: JobValidation.maxSchemaBytes))),
+    JobField("indexed_labels", \.indexedLabels, manifest: .init("indexedLabels", .indexedLabels)),
   ]
 
   private static let retention: [JobField] =
     [
       JobField(
-        "retention", \.retention, since: .v9,
-        manifest: .init("retention", .object(.retention), since: .v9),
+        "retention", \.retention, manifest: .init("retention", .object(.retention)),
         check: RetentionValidation.check(_:_:)),
       JobField(
-        "retention.keep_last", \.retention.orEmpty.keepLast, since: .v9,
+        "retention.keep_last", \.retention.orEmpty.keepLast,
         manifest: .init("retention/keepLast", .optional(.number(0...1_000)))),
     ] + rule("completed", \.retention.orEmpty.completed)
     + rule("failed", \.retention.orEmpty.failed)
@@ -152,15 +146,14 @@ extension FieldTable<Job> {
   ) -> [JobField] {
     let (path, key) = ("retention.\(name)", "retention/\(name)")
     return [
-      JobField(path, rule, since: .v9, manifest: .init(key, .object(.retentionRule))),
+      JobField(path, rule, manifest: .init(key, .object(.retentionRule))),
       JobField(
-        "\(path).age", \.[rule: rule].age, since: .v9,
+        "\(path).age", \.[rule: rule].age,
         manifest: .init("\(key)/age", .duration(max: .hours(24 * 3_660)))),
       JobField(
-        "\(path).count", \.[rule: rule].count, since: .v9,
+        "\(path).count", \.[rule: rule].count,
         manifest: .init("\(key)/count", .number(1...(1 << 50)))),
-      JobField(
-        "\(path).bytes", \.[rule: rule].bytes, since: .v9, manifest: .init("\(key)/bytes", .bytes)),
+      JobField("\(path).bytes", \.[rule: rule].bytes, manifest: .init("\(key)/bytes", .bytes)),
     ]
   }
 }

@@ -21,7 +21,7 @@ extension FieldTable<Job> {
   ]
 
   private static var watched: JobField {
-    var field = row("watched", \.watched, "watched", .flag, since: .v12)
+    var field = row("watched", \.watched, "watched", .flag)
     field.check = { job, path throws(Refusal) in
       // These fields make the cluster create executions, which nothing would ever report.
       let others = [
@@ -36,19 +36,19 @@ extension FieldTable<Job> {
   }
 
   private static var expectReboot: JobField {
-    var field = row("expect_reboot", \.expectReboot, "expectReboot", .flag, since: .v12)
+    var field = row("expect_reboot", \.expectReboot, "expectReboot", .flag)
     field.check = LaunchCheck.expectReboot(of:_:)
     return field
   }
 
   private static var reuse: JobField {
-    var field = row("reuse", \.reuse, "reuse", .flag, since: .v10)
+    var field = row("reuse", \.reuse, "reuse", .flag)
     field.check = LaunchCheck.reuse(of:_:)
     return field
   }
 
   private static var keepBackground: JobField {
-    var field = row("keep_background", \.keepBackground, "keepBackground", .flag, since: .v10)
+    var field = row("keep_background", \.keepBackground, "keepBackground", .flag)
     field.check = LaunchCheck.keepBackground(of:_:)
     return field
   }
@@ -56,34 +56,25 @@ extension FieldTable<Job> {
   private static var successExitCodes: JobField {
     var field = row(
       "success_exit_codes", \.successExitCodes, "successExitCodes",
-      .numbers(AttemptCheck.exitCodes), since: .v10)
+      .numbers(AttemptCheck.exitCodes))
     field.check = LaunchCheck.successExitCodes(of:_:)
     return field
   }
 
   private static var launcher: JobField {
-    var field = row(
-      "launcher", \.launcher, "launcher", .text(max: LauncherName.maxBytes), since: .v10)
+    var field = row("launcher", \.launcher, "launcher", .text(max: LauncherName.maxBytes))
     field.check = LauncherCheck.launcher(of:_:)
-    field.earlierCheck = (
-      .launcherTraits,
-      { job, path, _ throws(Refusal) in
-        try LauncherCheck.launcher(of: job, path, allowsBackground: false)
-      }
-    )
     return field
   }
 
   private static var launcherOptions: JobField {
-    var field = row(
-      "launcher_options", \.launcherOptions, "launcherOptions", .variables, since: .v10)
+    var field = row("launcher_options", \.launcherOptions, "launcherOptions", .variables)
     field.check = LauncherCheck.options(of:_:)
     return field
   }
 
   private static var orderGroup: JobField {
-    var field = row(
-      "order_group", \.orderGroup, "orderGroup", .text(max: Bounds.labelValue), since: .v12)
+    var field = row("order_group", \.orderGroup, "orderGroup", .text(max: Bounds.labelValue))
     field.check = LaunchCheck.orderGroup(of:_:)
     return field
   }
@@ -120,24 +111,14 @@ extension FieldTable<Job> {
     return field
   }
 
-  private static var notify: JobField {
-    var field = row("notify", \.notify, "notify", .object(.notify), check: NotifyCheck.check(_:_:))
-    field.earlierCheck = (
-      .watchdog,
-      { job, path, version throws(Refusal) in try NotifyCheck.check(job.notify, path, at: version) }
-    )
-    return field
-  }
-
   private static let notifications: [JobField] = [
-    notify,
+    row("notify", \.notify, "notify", .object(.notify), check: NotifyCheck.check(_:_:)),
     row("notify.to", \.notify.orEmpty.to, "notify/to", .texts),
-    row(
-      "notify.on", \.notify.orEmpty.on, "notify/on", .choices { $0.follows(.jobHealth) ? 8 : 6 }),
+    row("notify.on", \.notify.orEmpty.on, "notify/on", .choices(count: 8)),
     row(
       "notify.after_failures", \.notify.orEmpty.afterFailures, "notify/afterFailures",
-      .number(1...Int64(NotifyCheck.maxFailures)), since: .v11),
-    row("notify.once", \.notify.orEmpty.once, "notify/once", .flag, since: .v11),
+      .number(1...Int64(NotifyCheck.maxFailures))),
+    row("notify.once", \.notify.orEmpty.once, "notify/once", .flag),
     row(
       "notify.longer_than", \.notify.orEmpty.longerThan, "notify/longerThan",
       .duration(max: NotifyCheck.maxLimit)),
@@ -149,18 +130,16 @@ extension FieldTable<Job> {
       .duration(max: NotifyCheck.maxLimit)),
     row(
       "notify.stopped_for", \.notify.orEmpty.stoppedFor, "notify/stoppedFor",
-      .duration(max: NotifyCheck.maxLimit), since: .v11),
-    row(
-      "notify.ignore_disabled", \.notify.orEmpty.ignoreDisabled, "notify/ignoreDisabled", .flag,
-      since: .v11),
+      .duration(max: NotifyCheck.maxLimit)),
+    row("notify.ignore_disabled", \.notify.orEmpty.ignoreDisabled, "notify/ignoreDisabled", .flag),
     row(
       "notify.remind_every", \.notify.orEmpty.remindEvery, "notify/remindEvery",
-      .duration(max: NotifyCheck.maxLimit), since: .v10),
+      .duration(max: NotifyCheck.maxLimit)),
   ]
 
   static func row<Value: Equatable & Sendable>(
     _ path: String, _ member: any WritableKeyPath<Job, Value> & Sendable, _ key: String,
-    _ value: ManifestValue<Value>, since: MachineVersion = .v9,
+    _ value: ManifestValue<Value>, since: MachineVersion = .v12,
     check: (@Sendable (Value, _ field: String) throws(Refusal) -> Void)? = nil
   ) -> JobField {
     JobField(

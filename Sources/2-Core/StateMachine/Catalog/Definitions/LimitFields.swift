@@ -32,8 +32,8 @@ extension FieldTable<Job> {
   private static var concurrencyPointer: JobField {
     var field = row(
       "concurrency.key_pointer", \.concurrency.orEmpty.keyPointer, "concurrencyPointer", keyPointer)
-    // Release 0.2.0 accepts any text as the pointer but rejects a per-key limit, so the pointer is
-    // only validated together with such a limit.
+    // A stored job may have any text as the pointer, so the pointer is only validated together with
+    // a per-key limit.
     field.check = { job, field throws(Refusal) in
       guard let concurrency = job.concurrency, concurrency.limitPerKey > 0 else { return }
       try IndexedLabelValidation.check(pointer: concurrency.keyPointer, field)

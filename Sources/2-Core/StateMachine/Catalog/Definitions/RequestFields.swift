@@ -47,9 +47,7 @@ extension FieldTable<Job> {
       "approval.expires_after", \.approval.orEmpty.expiresAfter, "approval/expiresAfter",
       .duration(max: maxApprovalWait)
     ) { value, field throws(Refusal) in _ = try Bounds.check(span: value, field, maxApprovalWait) },
-    row(
-      "approval.approvers", \.approval.orEmpty.approvers, "approval/approvers", .texts, since: .v12
-    ) {
+    row("approval.approvers", \.approval.orEmpty.approvers, "approval/approvers", .texts) {
       names, field throws(Refusal) in
       guard names.count <= AccessValidation.maxItems else {
         throw .tooMany(field, count: names.count, maximum: AccessValidation.maxItems)
@@ -62,8 +60,7 @@ extension FieldTable<Job> {
         }
       }
     },
-    row(
-      "approval.not_editor", \.approval.orEmpty.notEditor, "approval/notEditor", .flag, since: .v12),
+    row("approval.not_editor", \.approval.orEmpty.notEditor, "approval/notEditor", .flag),
   ]
 }
 

@@ -112,27 +112,27 @@ extension FieldTable<Schedule> {
 
   private static let options: [ScheduleField] = [
     ScheduleField(
-      "calendars", \.calendars, since: .v9,
+      "calendars", \.calendars,
       manifest: .init(
         "calendars", .texts, "none",
         "Calendars that list the days on which no run starts."
       ),
       check: checkCalendars),
     ScheduleField(
-      "exclusions", \.exclusions, since: .v9,
+      "exclusions", \.exclusions,
       manifest: .init("exclusions", .windows, "none", "Time windows in which no run starts."),
       check: WindowCheck.check),
     ScheduleField(
-      "pause_on_failure", \.pauseOnFailure, since: .v9,
+      "pause_on_failure", \.pauseOnFailure,
       manifest: .init("pauseOnFailure", .flag, "false", "Pause the schedule when a run fails.")),
     ScheduleField(
-      "queue", \.queue, since: .v9,
+      "queue", \.queue,
       manifest: .init("queue", .name, "the job's queue", "The queue of the schedule's runs."),
       check: { name, field throws(Refusal) in
         if !name.isEmpty, let refusal = Names.refuse(name, field) { throw refusal }
       }),
     ScheduleField(
-      "priority", \.priority, since: .v9,
+      "priority", \.priority,
       manifest: .init(
         "priority", .number(1...9), "the job's priority", "The priority of the schedule's runs."),
       check: { value, field throws(Refusal) in
@@ -158,7 +158,7 @@ extension FieldTable<Schedule> {
   ) -> ScheduleField {
     let field = ScheduleField(path, member, manifest: manifest)
     return ScheduleField(
-      path: path, since: .v1, copy: { $1.timing = $0.timing }, isSame: field.isSame,
+      path: path, since: field.since, copy: { $1.timing = $0.timing }, isSame: field.isSame,
       manifest: field.manifest)
   }
 }

@@ -6,15 +6,15 @@ extension FieldTable<Job> {
   static let switches: [JobField] =
     [
       edition,
-      row("stop_on_error", \.stopOnError, "stopOnError", .optional(.flag), since: .v12),
-      row("may_move", \.mayMove, "mayMove", .optional(.flag), since: .v12),
+      row("stop_on_error", \.stopOnError, "stopOnError", .optional(.flag)),
+      row("may_move", \.mayMove, "mayMove", .optional(.flag)),
     ] + removedFlowKeys + [
-      row("ssh_hosts", \.sshHosts, "sshHosts", .optional(.flag), since: .v12),
-      row("await_work", \.awaitWork, "awaitWork", .optional(.flag), since: .v12),
+      row("ssh_hosts", \.sshHosts, "sshHosts", .optional(.flag)),
+      row("await_work", \.awaitWork, "awaitWork", .optional(.flag)),
     ] + otherRemovedKeys
 
   private static var edition: JobField {
-    var field = row("edition", \.edition, "edition", .optional(.edition), since: .v12)
+    var field = row("edition", \.edition, "edition", .optional(.edition))
     field.check = { job, path throws(Refusal) in
       if let number = job.edition, number != 0, number != Edition.only {
         throw .badLaunch(path, rule: .unknownEdition, text: String(number))

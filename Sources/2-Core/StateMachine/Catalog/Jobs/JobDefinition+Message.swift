@@ -34,7 +34,10 @@ extension JobDefinition {
     stored.defaultsVersion = Job.defaultsVersion(at: version)
     // Without a schedule, the zone is kept in the job until one is added.
     if job.schedule.isEmpty { stored.zone = job.zone }
-    if !version.follows(.completeJobMessages) { adjustUpToVersion8(&stored, of: job, at: version) }
+    if !version.follows(settled: .completeJobMessages) {
+      if let retry = job.retry { backoff = Backoff(retry) }
+      stored.zone = ""
+    }
     resource = stored.encoded()
     policy = JobPolicy(stored)
   }

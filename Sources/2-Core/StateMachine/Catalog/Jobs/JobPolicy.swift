@@ -14,8 +14,7 @@ public struct JobPolicy: Hashable, Sendable {
   public var secrets: [SecretReference] = []
   public var notify: NotifyPolicy?
   public var masking: MaskingPolicy?
-  /// Whether `clusterctl import` manages the job. Always false before machine version 10, which
-  /// added the import record.
+  /// Whether `clusterctl import` manages the job.
   var isImported = false
   var isWatched = false
   /// Whether an application has declared the job and its handler through a library.

@@ -11,8 +11,8 @@ struct JobState: Sendable {
   /// The version that introduced the newest definition, if only the job's schedule has changed
   /// since then.
   var definedAt: UInt64?
-  /// Whether the job's versions are recorded. It is false until the first change under machine
-  /// version 10.
+  /// Whether the job's versions are recorded. For a job from converted data, it is false until the
+  /// first change.
   var hasRevisions = false
   var created = Instant.epoch
   var updated = Instant.epoch
@@ -21,7 +21,7 @@ struct JobState: Sendable {
   var stepAuthor: Boxed<StepAuthor>?
   /// The authors of the newest definition's defaults, followed by those of its steps' payloads.
   var valueAuthors: Boxed<[String]>?
-  /// Who last changed what the job runs while access control was on, from machine version 12 on.
+  /// Who last changed what the job runs while access control was on.
   var codeAuthor = ""
   /// The module that the job belongs to, if any. The waiting executions of such a job use its
   /// newest definition.

@@ -38,8 +38,6 @@ struct JobVersion: Sendable {
   /// The indexed labels, decoded from the definition when the first execution needs them.
   fileprivate var labels: [DeclaredLabel]?
   var queue: Int32 = -1
-  /// The version's ready executions in all queues. See `JobTable.countsByVersion`.
-  fileprivate(set) var ready: ReadyQueue?
   /// The version's groups in `JobTable.ready`, one for each queue in which it has ready executions.
   fileprivate(set) var groups: [Int32] = []
   /// The groups for suspects, and for executions that have their own placement, pool claims or keys.
@@ -102,16 +100,9 @@ struct JobTable: Sendable {
   private var claims: [String: [Int32: Int]] = [:]
   /// The jobs whose gates must be re-evaluated at the end of the entry.
   var changedLimits: [(job: Int32, ofKeys: Bool)] = []
-  /// True up to machine version 2, whose responses count the items of `JobVersion.ready`, including
-  /// stale ones.
-  var countsByVersion = true {
-    didSet {
-      guard !countsByVersion && oldValue else { return }
-      for slot in versions.indices { versions[slot].ready = nil }
-    }
-  }
-  /// Whether the rule `libraryDeploys` holds.
-  var followsLibraries = false {
+  /// Whether the waiting executions of a job that a library applied start with its newest version. Only a
+  /// conversion turns this off.
+  var followsLibraries = true {
     didSet {
       if followsLibraries != oldValue { for job in order { updateReady(job, isRenamed: true) } }
     }
@@ -284,12 +275,10 @@ struct JobTable: Sendable {
     _ id: RecordID, _ ended: borrowing FinishedExecution, to job: Int32, at version: UInt32,
     keepsFailing: Bool = false, _ output: inout ApplyOutput
   ) {
-    let maySkip = version.follows(.omittedWork)
+    let maySkip = version.follows(settled: .omittedWork)
     jobs[Int(job)].counts.statistics.add(id, ended, maySkip: maySkip, &output)
-    if version.follows(.dailyJobHistory) {
-      jobs[Int(job)].counts.statistics.history.add(
-        id, ended, maySkip: maySkip, keepsFailing: keepsFailing, &output)
-    }
+    jobs[Int(job)].counts.statistics.history.add(
+      id, ended, maySkip: maySkip, keepsFailing: keepsFailing, &output)
   }
 
   // MARK: Ready executions
@@ -322,10 +311,6 @@ struct JobTable: Sendable {
     priority: UInt8
   ) {
     let group = group(version, queue, own) ?? addGroup(version, queue, own)
-    if countsByVersion {
-      versions[Int(version)].ready = versions[Int(version)].ready ?? ReadyQueue()
-      versions[Int(version)].ready?.insert(item, priority: priority)
-    }
     ready.insert(item, priority: priority, in: group)
   }
 
@@ -351,7 +336,6 @@ struct JobTable: Sendable {
     _ table: ExecutionTable
   ) {
     guard let group = group(version, queue, own) else { return }
-    versions[Int(version)].ready?.remove(priority: priority, table)
     ready.remove(priority: priority, in: group, table)
     if let own {
       guard ready[group: group].items.count == 0 else { return }

@@ -11,10 +11,7 @@ enum JobValidation {
   static func definition(
     _ job: Job, _ path: String = "job", at version: UInt32 = StateMachine.newestVersion
   ) throws(Refusal) -> JobDefinition {
-    if let refusal = Names.refuse(job: job.name, "\(path).name", at: version) { throw refusal }
-    guard version.follows(.commandJobs) else {
-      return try definitionUpToVersion8(job, path, at: version)
-    }
+    if let refusal = Names.refuse(job: job.name, "\(path).name") { throw refusal }
     if job.isCommand {
       guard job.handler.isEmpty else { throw .exclusive("\(path).command", other: "handler") }
     } else if job.handler.isEmpty, job.steps.isEmpty {
@@ -24,15 +21,11 @@ enum JobValidation {
     try checkBasicFields(of: job, path)
     try checkPayloadFields(of: job, path)
     try FieldTable.job.check(job, path, at: version)
-    if version.follows(.parameters) {
+    if version.follows(settled: .parameters) {
       try LaunchCheck.parameters(of: job, "\(path).payload_schema")
     }
-    if version.follows(.wholeRuns) {
-      try FlowCheck.stepSettings(of: job, "\(path).steps", at: version)
-    }
-    if version.follows(.oneDefinitionLanguage) {
-      try Listener.check(job, at: version) { "\(path).\($0)" }
-    }
+    try FlowCheck.stepSettings(of: job, "\(path).steps", at: version)
+    try Listener.check(job) { "\(path).\($0)" }
     return JobDefinition(job, at: version)
   }
 
@@ -154,7 +147,8 @@ enum JobValidation {
       base.target?.wave = 0
     }
     // Clearing the rule's last option would leave an empty message, which means that there is no rule.
-    if version.follows(.rightsFollowWork), RequestRules(base)?.approval?.by == .unspecified,
+    if version.follows(settled: .rightsFollowWork),
+      RequestRules(base)?.approval?.by == .unspecified,
       mask.contains("approval.not_self") && !new.approval.orEmpty.notSelf
         || mask.contains("approval.not_editor") && !new.approval.orEmpty.notEditor
         || mask.contains("approval.approvers") && new.approval.orEmpty.approvers.isEmpty
@@ -169,7 +163,6 @@ enum JobValidation {
   /// Converts the schedule `@reboot` to `at_boot`, and removes empty policies so that they place no
   /// requirements on workers.
   static func normalized(_ job: Job, at version: UInt32) -> Job {
-    guard version.follows(.bootJobs) else { return job }
     var job = job
     if job.schedule == Job.bootSchedule { (job.schedule, job.atBoot) = ("", true) }
     job.defaultsVersion = Job.defaultsVersion(at: version)

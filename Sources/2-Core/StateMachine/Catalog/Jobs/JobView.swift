@@ -5,7 +5,7 @@ extension Rendering {
   /// Returns a job as it was last written, including its schedule. Updates are applied to this
   /// message.
   static func jobSource(_ machine: StateMachine, _ slot: Int32) -> Job {
-    machine.snapshot(ofJob: slot).source(at: machine.version)
+    machine.snapshot(ofJob: slot).source
   }
 
   static func job(_ machine: StateMachine, _ slot: Int32) -> Job {
@@ -21,7 +21,7 @@ extension Rendering {
     job.retry = retry
     job.timeouts.orEmpty.attempt = definition.statedTimeout
     if job.timeouts == Timeouts() { job.timeouts = nil }
-    if machine.version.follows(.jobOwnersAreShown) { job.owner = state.owner }
+    job.owner = state.owner
     job.createTime = state.created
     job.updateTime = state.updated
     job.creator = state.creator
@@ -31,9 +31,7 @@ extension Rendering {
     if let last = ExecutionState(rawValue: state.counts.lastState) {
       job.lastState = self.state(last)
     }
-    if !machine.version.follows(.skippedNextRunsAreShown) {
-      addNextRunUpToVersion8(of: slot, in: machine, to: &job)
-    } else if definition.isEnabled {
+    if definition.isEnabled {
       // A disabled job has no next run, because its scheduled runs are skipped.
       addNextRun(of: slot, in: machine, to: &job)
     }
@@ -115,7 +113,6 @@ extension Rendering {
             \(state.live))
             """))
     } else if state.module == .none, !definition.module.isEmpty,
-      machine.version.follows(.attachedJobs),
       let text = warning(ofUnattached: definition, machine)
     {
       warnings.append(Warning(.moduleOutOfSync, about: definition.module, message: text))

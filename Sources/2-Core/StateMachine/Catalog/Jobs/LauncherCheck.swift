@@ -9,22 +9,13 @@ enum LauncherCheck {
   static let maxOptionValueBytes = 4_096
 
   static func launcher(of job: Job, _ field: String) throws(Refusal) {
-    try launcher(of: job, field, allowsBackground: true)
-  }
-
-  static func launcher(of job: Job, _ field: String, allowsBackground: Bool) throws(Refusal) {
     guard !job.launcher.isEmpty else { return }
     guard LauncherName.isValid(job.launcher) else {
       throw .badLaunch(field, rule: .launcherName, text: job.launcher)
     }
     guard job.runsCommands else { throw .badLaunch(field, rule: .launcherWithoutCommand, text: "") }
-    let conflicts = [
-      ("keep_background", job.keepBackground && !allowsBackground),
-      ("wait_for_background", job.waitForBackground && !allowsBackground),
-      ("isolation", job.isolation == .sandbox),
-    ]
-    for (other, isSet) in conflicts where isSet {
-      throw .badLaunch(field, rule: .launcherConflict, text: other)
+    if job.isolation == .sandbox {
+      throw .badLaunch(field, rule: .launcherConflict, text: "isolation")
     }
     var variables = job.environment.map(\.key)
     for secret in job.secrets {

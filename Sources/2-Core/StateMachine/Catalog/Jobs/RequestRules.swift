@@ -37,8 +37,7 @@ extension StateMachine {
   /// an execution.
   @inline(__always)
   func tracksRequester(of job: Int32) -> Bool {
-    version.follows(.deduplicationAndApproval)
-      && (tracksAllRequesters || hasRequestRules(job)
-        || jobs[version: jobs[job: job].current].definition.policy.flow != nil)
+    tracksAllRequesters || hasRequestRules(job)
+      || jobs[version: jobs[job: job].current].definition.policy.flow != nil
   }
 }

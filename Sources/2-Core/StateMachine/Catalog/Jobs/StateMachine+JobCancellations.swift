@@ -20,13 +20,12 @@ extension StateMachine {
   static let sweptPerEntry = 50
   /// Lists the executions of a job that remain to be cancelled, oldest first: all live ones, or
   /// only the waiting ones if the job was deleted with its module. It lists at most
-  /// `JobCancellation.maximum`, except under machine versions 1 and 2, which list all of them.
+  /// `JobCancellation.maximum`.
   func sweep(of job: Int32) -> JobCancellation {
-    let maximum = version.follows(.boundedJobCancellations) ? JobCancellation.maximum : .max
     let isWaitingOnly = jobs[job: job].deletion == .deletedWithModule
     var left: [RecordID] = []
     var index = executions.first(ofJob: job)
-    while let slot = index, left.count < maximum {
+    while let slot = index, left.count < JobCancellation.maximum {
       if awaitsSweep(slot), !isWaitingOnly || executions[slot].phase == .waiting {
         left.append(executions[slot].id)
       }
@@ -97,7 +96,8 @@ extension StateMachine {
   /// Continues to cancel the executions of deleted jobs. Executions that have already ended do not
   /// count towards the limit, so that a node that has just loaded its state behaves identically.
   mutating func advanceJobCancellations(_ output: inout ApplyOutput) {
-    var budget = StateMachine.sweptPerEntry
+    var budget =
+      version.follows(settled: .boundedJobCancellations) ? StateMachine.sweptPerEntry : 500
     while budget > 0, entry.room > 1_024, let id = jobCancellations.first?.left.first {
       jobCancellations[0].left.removeFirst()
       if let slot = executions.slot(of: id), awaitsSweep(slot) {

@@ -39,7 +39,7 @@ extension StateMachine {
     _ request: ListJobsRequest, _ visibility: Visibility, runner: RunnerView? = nil, now: Instant
   ) throws(Failure) -> QueryStep {
     let page = try Page(
-      of: listName("jobs"), request.pageSize, request.pageToken, request.filter, request.orderBy,
+      of: "jobs", request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: StateMachine.jobFields,
       path: request.module + (request.enabled.map { " \($0)" } ?? ""))
     try HostFilter.check(page.filter)

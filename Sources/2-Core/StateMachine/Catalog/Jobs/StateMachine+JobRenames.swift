@@ -12,7 +12,7 @@ extension StateMachine {
     let slot = try editableJob(request.job, "job")
     try expect(request.expectedVersion, of: slot)
     let (id, old, new) = (jobs[job: slot].id, jobs[job: slot].name, request.newName)
-    if let refusal = Names.refuse(job: new, "new_name", at: version) { throw refusal }
+    if let refusal = Names.refuse(job: new, "new_name") { throw refusal }
     let replaced = hiddenJob(named: new)
     if replaced == nil, let other = jobs.slot(nameOrID: new).map({ jobs[job: $0] }) {
       guard other.isEditable else { throw .keptWhileLive(job: new, id: other.id) }

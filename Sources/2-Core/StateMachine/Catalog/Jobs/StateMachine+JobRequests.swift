@@ -23,9 +23,8 @@ extension StateMachine {
 
   /// Returns the job with its module given by name, if the request gave the module's id.
   func namingModule(_ job: Job) -> Job {
-    guard version.follows(.attachedJobs), let index = modules.index(nameOrID: job.module) else {
-      return job
-    }
+    guard version.follows(settled: .attachedJobs), let index = modules.index(nameOrID: job.module)
+    else { return job }
     var job = job
     job.module = modules.modules[index].name
     return job
@@ -34,7 +33,7 @@ extension StateMachine {
   /// Resolves the job's module. The module must exist, because the job's handler is in its bundle.
   func resolveModule(of definition: inout JobDefinition, _ field: String) throws(Refusal) {
     guard !definition.module.isEmpty else {
-      if version.follows(.attachedJobs) { definition.useFiles(of: nil) }
+      if version.follows(settled: .attachedJobs) { definition.useFiles(of: nil) }
       return
     }
     guard let index = modules.index(nameOrID: definition.module) else {
@@ -42,7 +41,7 @@ extension StateMachine {
     }
     // Workers list their handlers under the module's name, not its id.
     definition.module = modules.modules[index].name
-    if version.follows(.attachedJobs) {
+    if version.follows(settled: .attachedJobs) {
       definition.useFiles(of: modules.modules[index])
       // Only the module knows whether a `.ts` file is a script.
       if definition.runtime == nil, definition.message.reuse {
@@ -63,7 +62,7 @@ extension StateMachine {
     try expect(request.expectedVersion, of: slot)
     // The id must match too, because versions start over when a job is deleted and another is
     // created with the same name.
-    if version.follows(.expectedVersionChecksID), request.expectedVersion != 0,
+    if version.follows(settled: .expectedVersionChecksID), request.expectedVersion != 0,
       new.version == request.expectedVersion,
       !new.name.isEmpty,
       let id = RecordID(text: new.id), id != jobs[job: slot].id
@@ -86,8 +85,8 @@ extension StateMachine {
     }
     var definition = try JobValidation.definition(merged, at: version)
     definition.bundle = old.bundle
-    // Earlier machine versions derived these values differently, so they are kept unless the
-    // request changes them.
+    // A stored job may have derived these values differently, so they are kept unless the request
+    // changes them.
     if merged.retry == before.retry { definition.backoff = old.backoff }
     if merged.resources == before.resources { definition.limits = old.limits }
     let schedule = try ScheduleValidation.ofJob(merged, "job")
@@ -220,7 +219,7 @@ extension StateMachine {
     enqueue.priority = request.priority
     enqueue.labels = request.labels
     enqueue.placement = request.placement
-    if version.follows(.flows) { enqueue.target = request.target }
+    enqueue.target = request.target
     var new = try plan(enqueue, command, path: "")
     new.origin = .manual
     let decision = request.force ? DedupDecision() : deduplicate(&new)

@@ -13,9 +13,8 @@ extension StateMachine {
     guard request.jobs.count <= StateMachine.maxJobs else {
       throw .tooMany("jobs", count: request.jobs.count, maximum: StateMachine.maxJobs)
     }
-    if version.follows(.syncing),
-      request.commit.utf8.count > 128
-        || request.commit.utf8.contains(where: { $0 < 33 || $0 > 126 })
+    if request.commit.utf8.count > 128
+      || request.commit.utf8.contains(where: { $0 < 33 || $0 > 126 })
     {
       throw .badName("commit", kind: .commit, name: request.commit.prefix(bytes: 129))
     }
@@ -23,9 +22,8 @@ extension StateMachine {
       throw .required("owner")
     }
     try checkVersions(of: request)
-    let isWhole = request.withSchedules && version.follows(.jobUnits)
-    let wanted =
-      version.follows(.jobUnits) ? try wantedSchedules(of: request, output.onProgress) : [:]
+    let isWhole = request.withSchedules
+    let wanted = try wantedSchedules(of: request, output.onProgress)
     var plans: [JobPlan] = []
     var named: [String: Int] = [:]
     for (index, job) in request.jobs.enumerated() {
@@ -48,7 +46,7 @@ extension StateMachine {
       let needsFlag =
         orphans(of: slot) > 0 && (hasEdition || currentMessage(of: slot).edition != nil)
         && !(request.validateOnly && request.compareOnly)
-      guard version.follows(.libraryDeploys) && request.orphan || isWhole && !needsFlag else {
+      guard request.orphan || isWhole && !needsFlag else {
         throw .jobHasLiveExecutions(job: jobs[job: slot].name, live: liveRuns(of: slot))
       }
     }
@@ -77,7 +75,7 @@ extension StateMachine {
       response.items.append(
         carryOut(plan, request, principal: command.principal, &output))
     }
-    if version.follows(.stepWarningsCoverTheSet), !request.validateOnly {
+    if !request.validateOnly {
       // A step may run a job that the set defines after the flow.
       for (index, item) in response.items.enumerated() {
         guard let job = item.after, job.hasWarning(.stepJobMissing),
@@ -119,7 +117,7 @@ extension StateMachine {
   }
 
   private func checkVersions(of request: ApplyJobsRequest) throws(Refusal) {
-    guard version.follows(.expectedJobVersions), !request.expectedVersions.isEmpty else { return }
+    guard !request.expectedVersions.isEmpty else { return }
     let (given, count) = (Int64(request.expectedVersions.count), Int64(request.jobs.count))
     guard given == count else {
       throw .outOfRange("expected_versions.length", value: given, minimum: count, maximum: count)
@@ -136,7 +134,7 @@ extension StateMachine {
   /// Returns the number of waiting executions whose handler the cluster does not store, so that it may
   /// disappear with the deploy that prunes their job.
   private func orphans(of job: Int32) -> Int {
-    guard version.follows(.libraryDeploys), deletion(ofPruned: job) == .orphaning,
+    guard deletion(ofPruned: job) == .orphaning,
       case let definition = jobs[version: jobs[job: job].current].definition,
       !definition.handler.isEmpty, definition.bundle == .zero
     else { return 0 }
@@ -156,7 +154,7 @@ extension StateMachine {
   func prunedJobs(_ request: ApplyJobsRequest) -> [Int32] {
     guard request.prune, !request.owner.isEmpty else { return [] }
     let named = Set(request.jobs.map(\.name))
-    let only = Set(version.follows(.jobUnits) ? request.pruneOnly : [])
+    let only = Set(request.pruneOnly)
     return jobs.order.filter {
       jobs[job: $0].owner == request.owner && jobs[job: $0].isEditable
         && !named.contains(jobs[job: $0].name)
@@ -167,8 +165,8 @@ extension StateMachine {
   /// Returns a deleted job of the request's owner that is kept for its live executions. The request
   /// restores it, because reverting a deletion would otherwise block the whole set until they end.
   func restoredJob(named name: String, by request: ApplyJobsRequest) -> Int32? {
-    guard version.follows(.jobUnits), request.withSchedules, !request.owner.isEmpty,
-      let slot = jobs.slot(named: name), jobs[job: slot].deletion == .orphaning
+    guard request.withSchedules, !request.owner.isEmpty, let slot = jobs.slot(named: name),
+      jobs[job: slot].deletion == .orphaning
     else { return nil }
     let job = jobs[job: slot]
     // A removal that is still in progress would also delete the new schedules.
@@ -221,7 +219,7 @@ extension StateMachine {
       throw refusal
     }
     let old = jobs[version: jobs[job: slot].current].definition
-    if !version.follows(.attachedJobs) { definition.bundle = old.bundle }
+    if !version.follows(settled: .attachedJobs) { definition.bundle = old.bundle }
     var message = job
     if job.enabled == nil && !old.isEnabled {
       // A job that a user disabled stays disabled unless the set gives a value for `enabled`.
@@ -256,7 +254,7 @@ extension StateMachine {
     }
     if let set = plan.scheduleSet {
       let old = jobs[version: jobs[job: slot].current].definition
-      item.changedFields = plan.definition.differences(from: old, at: version) + set.changedFields
+      item.changedFields = plan.definition.differences(from: old) + set.changedFields
     } else {
       item.before = Rendering.job(self, slot)
       item.changedFields = JobValidation.changed(
@@ -266,7 +264,7 @@ extension StateMachine {
       plan.scheduleSet != nil && jobs[job: slot].isDeclared(by: jobs[job: slot].module)
     let oldOwner = jobs[job: slot].owner
     let owner = request.owner.isEmpty || isDeclared ? oldOwner : request.owner
-    if version.follows(.jobOwnersAreShown), owner != oldOwner { item.changedFields.append("owner") }
+    if owner != oldOwner { item.changedFields.append("owner") }
     item.change = item.changedFields.isEmpty ? .unchanged : .updated
     item.after = plan.message
     var effects =
@@ -281,7 +279,7 @@ extension StateMachine {
         """
       effects.append(Warning(.editionRemoved, about: String(edition), message: text))
     }
-    if version.follows(.teams), plan.definition.isEnabled, let stop = jobs[job: slot].disableRecord,
+    if plan.definition.isEnabled, let stop = jobs[job: slot].disableRecord,
       !jobs[job: slot].isDisabledByFile, stop.author != principal
     {
       let text = """
@@ -317,7 +315,7 @@ extension StateMachine {
       item.after = Rendering.job(self, slot)
     }
     item.after?.codedWarnings += effects
-    if version.follows(.jobOwnersAreShown), !oldOwner.isEmpty, owner != oldOwner {
+    if !oldOwner.isEmpty, owner != oldOwner {
       let text =
         """
         the owner of job '\(item.job)' changes from '\(oldOwner)' to '\(owner)', so a prune by \

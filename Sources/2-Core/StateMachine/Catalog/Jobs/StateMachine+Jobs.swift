@@ -87,7 +87,7 @@ extension StateMachine {
     job.codeAuthor = codeAuthor(of: definition, replacing: nil, by: principal)
     job.module = module
     job.owner = owner
-    job.hasRevisions = version.follows(.jobRevisions)
+    job.hasRevisions = true
     let slot = jobs.insert(job)
     entry.versionedJob = job.id
     var version = JobVersion()
@@ -140,7 +140,7 @@ extension StateMachine {
   mutating func defaultScheduleChanged(
     of job: RecordID, from old: ScheduleState?, _ output: inout ApplyOutput
   ) {
-    guard version.follows(.defaultScheduleIsVersioned), job != entry.versionedJob,
+    guard version.follows(settled: .defaultScheduleIsVersioned), job != entry.versionedJob,
       let slot = jobs.slot(of: job)
     else {
       return
@@ -180,9 +180,7 @@ extension StateMachine {
     jobs[job: slot].number += 1
     // The watchdog and boot jobs count from this time, so an unrelated schedule must not move it.
     let isSameJob = jobs[job: slot].definedAt != nil && previous.schedule == timing(ofJob: slot)
-    if !isMigration, !isSameJob || !self.version.follows(.jobUnits) {
-      jobs[job: slot].updated = time
-    }
+    if !isMigration, !isSameJob { jobs[job: slot].updated = time }
     updateWatch(of: slot, isResumed: !jobs[version: old].definition.isEnabled, &output)
     watchBoots(for: slot, &output)
     noteRevision(of: slot, after: previous, &output)
@@ -223,6 +221,7 @@ extension StateMachine {
     var definition = jobs[version: jobs[job: slot].current].definition
     let isKnown = definition.isEnabled == isEnabled
     let before = jobs[job: slot].disableRecord
+    guard !isKnown || version.follows(settled: .disableRecords) else { return }
     if isKnown, !jobs[job: slot].isDisabledByFile {
       if isEnabled && before == nil { return }
       if !isEnabled, let before, note.isEmpty || note == before.note,
@@ -234,7 +233,8 @@ extension StateMachine {
     definition.isEnabled = isEnabled
     jobs[job: slot].isDisabledByFile = false
     jobs[job: slot].disableRecord =
-      isEnabled ? nil : DisableRecord(author: principal, note: note, since: time)
+      isEnabled || !version.follows(settled: .disableRecords)
+      ? nil : DisableRecord(author: principal, note: note, since: time)
     if isPermanent || before?.isPermanent == true {
       jobs[job: slot].disableRecord?.isPermanent = true
       if note.isEmpty { jobs[job: slot].disableRecord?.note = before?.note ?? "" }
@@ -295,7 +295,7 @@ extension StateMachine {
     notificationState.watchdog.set(WatchdogTable.Record(), of: id, &output)
     retireVersions(ofRemoved: slot, &output)
     notificationState.silences.remove(job: id, &output)
-    if version.follows(.executionIndex), jobs[job: slot].counts.created > 0, !isOneOff(job: slot) {
+    if jobs[job: slot].counts.created > 0, !isOneOff(job: slot) {
       output.put(ExecutionIndex.key(removedJob: jobs[job: slot].name), [1])
       for rename in jobs[job: slot].renames where rename.id != .none {
         output.put(ExecutionIndex.key(removedJob: rename.old), [1])

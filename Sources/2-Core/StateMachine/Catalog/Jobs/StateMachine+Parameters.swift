@@ -7,10 +7,10 @@ import Units
 extension StateMachine {
   @inline(__always)
   func parameters(ofVersion slot: Int32) -> JobParameters? {
-    guard version.follows(.parameters), var found = jobs[version: slot].parameters else {
+    guard version.follows(settled: .parameters), var found = jobs[version: slot].parameters else {
       return nil
     }
-    found.requiresKeyOrder = !version.follows(.wholeRuns)
+    found.requiresKeyOrder = !version.follows(settled: .wholeRuns)
     return found
   }
 

@@ -147,7 +147,6 @@ extension StateMachine {
   /// Returns the schema changes that a command would make now. The result is also empty for a
   /// malformed command, which apply will reject.
   public func schemaChanges(of command: Command) -> [SchemaChange] {
-    guard version.follows(.payloadSchemas) else { return [] }
     let sets = scheduleSet(of: Invocation(kind: command.header.kind, item: .init(command)))
       .map { Dictionary(grouping: $0, by: \.job) }
     switch command.header.kind {
@@ -201,10 +200,8 @@ extension StateMachine {
     let old = modules.index(ofName: manifest.name).map { modules.modules[$0] } ?? ModuleState()
     var module = old
     module.apply(manifest, bundle: old.bundle, bytes: [])
-    let items = planRegistration(of: module, since: old).items
-      .prefix(
-        manifest.handlers.count
-          + (version.follows(.listenerSchemas) ? manifest.subscriptions.count : 0))
+    let items = planRegistration(of: module, since: old).items.prefix(
+      manifest.handlers.count + manifest.subscriptions.count)
     return items.enumerated().compactMap { index, item in
       var (sets, replaced, payloads) = (false, [String](), [SchedulePayload]())
       for change in item.schedules {

@@ -29,7 +29,6 @@ extension StateMachine {
   /// Returns the jobs that a command defines together, which may run each other as steps. An update
   /// counts only if it changes the job's steps.
   public func definedJobs(of command: Command) -> [DefinedJob] {
-    guard version.follows(.stepSchemas) else { return [] }
     switch command.header.kind {
     case .createJob:
       let job = (try? CreateJobRequest(decoding: command.body))?.job

@@ -8,7 +8,7 @@ extension StateMachine {
 
   /// Maps each of `names` to the visible jobs that have a step that runs it, sorted by name. O(jobs).
   func flows(using names: Set<String>, _ visibility: Visibility) -> [String: [String]] {
-    guard version.follows(.stepWarnings), !names.isEmpty else { return [:] }
+    guard !names.isEmpty else { return [:] }
     var users: [String: [String]] = [:]
     for slot in jobs.order where hasFlow(job: slot) && jobs[job: slot].isEditable {
       let used = Set((flowDefinition(of: slot)?.steps ?? []).filter(\.runsJob).map(\.jobName))
@@ -43,8 +43,7 @@ extension StateMachine {
 
   /// Returns a warning for each step that cannot run because a job is missing or out of service.
   func warnings(aboutStepsOf slot: Int32) -> [Warning] {
-    guard version.follows(.stepWarnings), !jobs[job: slot].isDeleting,
-      let steps = flowDefinition(of: slot)?.steps
+    guard !jobs[job: slot].isDeleting, let steps = flowDefinition(of: slot)?.steps
     else { return [] }
     var seen: Set<String> = []
     return steps.filter { $0.runsJob && seen.insert($0.jobName).inserted }.compactMap { step in
@@ -86,7 +85,7 @@ extension StateMachine {
   public func stepJob(
     of job: String, with payload: [UInt8]?, beyond rights: AccessRights, _ role: Access.Role
   ) -> String? {
-    guard version.follows(.flows), let slot = jobs.slot(nameOrID: job) else { return nil }
+    guard let slot = jobs.slot(nameOrID: job) else { return nil }
     return jobsCaused(byStarting: jobs[version: jobs[job: slot].current].definition, with: payload)
       .first { !rights.has(role, over: target(ofJob: $0)) }
   }

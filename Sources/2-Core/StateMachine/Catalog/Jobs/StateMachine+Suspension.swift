@@ -60,7 +60,9 @@ extension StateMachine {
     let kept = jobs.order.filter {
       jobs[job: $0].module == module && jobs[job: $0].deletion == .omitted
         && !jobs[job: $0].isInUse
-    }.filter { !version.follows(.omittedApprovalsAreKept) || requestRules(of: $0)?.approval == nil }
+    }.filter {
+      !version.follows(settled: .omittedApprovalsAreKept) || requestRules(of: $0)?.approval == nil
+    }
     guard kept.count > StateMachine.maxOmitted else { return }
     let oldest = kept.sorted {
       (jobs[job: $0].updated, jobs[job: $0].id) < (jobs[job: $1].updated, jobs[job: $1].id)

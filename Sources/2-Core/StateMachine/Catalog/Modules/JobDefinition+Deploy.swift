@@ -12,9 +12,6 @@ extension JobDefinition {
   func deployed(
     over current: JobDefinition, since base: JobDefinition, at version: UInt32
   ) -> JobDefinition {
-    guard version.follows(.deploysMergeEveryField) else {
-      return deployedUpToVersion8(over: current, since: base)
-    }
     let (new, present) = (effectiveMessage, current.effectiveMessage)
     var job = FieldTable.job.deploy(new, over: present, since: base.effectiveMessage)
     job.module = module
@@ -45,13 +42,8 @@ extension JobDefinition {
     }
     // One side turned `reuse` on, and the other chose a handler or a secret that rules it out.
     if (try? LaunchCheck.reuse(of: job, "")) == nil { job.reuse = false }
-    if version.follows(.stepsOnHosts) {
-      job.mergeTarget(of: new, since: old)
-    } else {
-      job.mergeTargetUpToVersion9(of: new)
-    }
-    // Up to machine version 2, every update of a module's job dropped its limits, so missing limits
-    // are not an operator's choice.
+    job.mergeTarget(of: new, since: old)
+    // A stored job may have lost its limits in an update, so missing limits are not an operator's choice.
     if present.resources == nil { job.resources = new.resources }
     // An existing definition with the same values is reused, so that an unchanged job gets no new
     // version.
@@ -65,11 +57,8 @@ extension JobDefinition {
 
   /// Returns the names of the fields that differ, as in an update mask. `bundle` stands for the
   /// module's files.
-  func differences(from other: JobDefinition, at version: UInt32) -> [String] {
-    guard version.follows(.deploysMergeEveryField) else {
-      return differencesUpToVersion8(from: other)
-    }
-    return FieldTable.job.differencesInValues(effectiveMessage, other.effectiveMessage)
+  func differences(from other: JobDefinition) -> [String] {
+    FieldTable.job.differencesInValues(effectiveMessage, other.effectiveMessage)
       + (bundle == other.bundle ? [] : ["bundle"])
   }
 }

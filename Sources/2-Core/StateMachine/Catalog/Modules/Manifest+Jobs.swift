@@ -4,8 +4,7 @@ import Units
 /// Parses the jobs and schedules of a manifest, using their field tables.
 extension Manifest {
   /// The job fields in the order in which they are read. The first error determines the refusal,
-  /// and refusals are replicated, so the keys of release 0.2.0 keep that release's order and all
-  /// others follow.
+  /// and refusals are replicated, so this order must not change.
   private static let jobFields: [JobField] = {
     let order = [
       "handler", "timeout", "retries", "queue", "priority", "concurrency", "resources", "config",
@@ -29,16 +28,17 @@ extension Manifest {
       job.retry = RetryPolicy(retries: defaults.attempts - 1)
       job.timeouts = Timeouts(attempt: defaults.timeout)
     }
-    // Earlier versions accept some of the newer keys in a listener, but do not store them in its job.
-    let rule = VersionRule.oneDefinitionLanguage
-    for field in Manifest.jobFields
-    where version.follows(rule) || !field.since.rawValue.follows(rule) {
+    // Earlier versions accept these keys in a listener, but do not store them in its job.
+    let ofListener =
+      version.follows(settled: .oneDefinitionLanguage)
+      ? [] : ["event", "filter", "coalesce", "reenter"]
+    for field in Manifest.jobFields where !ofListener.contains(field.path) {
       try item.read(field, into: &job)
       if field.path == "handler", !isCommand, !item.gives("steps") || item.gives("handler") {
         try Manifest.check(path: job.handler, item.field("handler"))
       }
       if field.path == "name", !job.name.isEmpty,
-        let refusal = Names.refuse(job: job.name, item.field("name"), at: version)
+        let refusal = Names.refuse(job: job.name, item.field("name"))
       {
         throw refusal
       }
@@ -53,43 +53,35 @@ extension Manifest {
         job.retry?.jitterPercent = defaults.backoff.jitterPercent
       }
     }
-    guard version.follows(.commandJobs) else { return job }
     if isCommand, !job.isCommand { throw .badLaunch(item.field("command"), rule: .blank, text: "") }
     // A listener is normally named after its handler's file, but a command has no file.
     if isCommand, job.name.isEmpty { throw .required(item.field("name")) }
     job = JobValidation.normalized(job, at: version)
-    try Manifest.completeFlow(of: &job, item, at: version)
+    try Manifest.completeFlow(of: &job, item)
     try Manifest.completeRequestRules(of: &job, item)
     for field in FieldTable.launch + FieldTable.startLimits + FieldTable.attemptRules
       + FieldTable.requestRules + FieldTable.switches
     {
       guard let entry = field.manifest else { continue }
-      try field.check(
-        job, item.field((entry.objects + [entry.key.name]).joined(separator: "/")), at: item.version
-      )
+      try field.check(job, item.field((entry.objects + [entry.key.name]).joined(separator: "/")))
     }
-    if version.follows(.parameters) {
+    if version.follows(settled: .parameters) {
       try LaunchCheck.parameters(of: job, item.field("payloadSchema"))
     }
-    if version.follows(.wholeRuns) {
-      try FlowCheck.stepSettings(of: job, item.field("steps"), at: version)
-    }
-    if version.follows(rule) {
-      try Listener.check(job, at: version) { item.field(JobKeys.camelCase($0)) }
-    }
+    try FlowCheck.stepSettings(of: job, item.field("steps"), at: version)
+    try Listener.check(job) { item.field(JobKeys.camelCase($0)) }
     return job
   }
 
   func definition(of job: Job) -> JobDefinition {
-    // A manifest's jobs have always followed this rule, but a later rule must not apply early.
-    var definition = JobDefinition(
-      job, at: max(version, VersionRule.completeJobMessages.since.rawValue))
-    if !version.follows(.completeJobMessages) {
-      // Earlier machine versions do not store the limits of a module's job in its message.
-      var stored = JobValidation.stored(job)
-      stored.resources = nil
-      definition.resource = stored.encoded()
+    guard !version.follows(settled: .completeJobMessages) else {
+      return JobDefinition(job, at: version)
     }
+    // A manifest's jobs always had the default backoff, but their messages lacked the zone and the limits.
+    var definition = JobDefinition(job, at: SettledRule.completeJobMessages.since)
+    var stored = JobValidation.stored(job)
+    stored.resources = nil
+    definition.resource = stored.encoded()
     return definition
   }
 

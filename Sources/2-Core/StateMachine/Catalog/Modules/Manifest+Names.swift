@@ -7,16 +7,15 @@ extension Manifest {
   /// handler and event.
   mutating func nameListeners(since old: [ModuleState.Subscription]) {
     var taken = Set(handlers.map(\.definition.name) + subscriptions.map(\.definition.name))
-    let version = version
     func isFree(_ name: String) -> Bool {
-      !taken.contains(name) && Names.refuse(job: name, "", at: version) == nil
+      !taken.contains(name) && Names.refuse(job: name, "") == nil
     }
     func assign(_ name: String, _ index: Int) {
       taken.insert(name)
       subscriptions[index].definition.rename(to: name)
     }
     let unnamed = subscriptions.indices.filter { subscriptions[$0].definition.name.isEmpty }
-    for index in unnamed {
+    for index in unnamed where version.follows(settled: .suspendedJobs) {
       let listener = subscriptions[index]
       let known = old.first {
         $0.pattern == listener.pattern && $0.definition.handler == listener.definition.handler
@@ -28,7 +27,8 @@ extension Manifest {
       let listener = subscriptions[index]
       let handler = listener.definition.handler
       let base = Manifest.baseName(handler)
-      let names = [base, "\(base)-\(Manifest.words(of: listener.pattern))"]
+      var names = [base, "\(base)-\(Manifest.words(of: listener.pattern))"]
+      if !version.follows(settled: .suspendedJobs) { names.removeLast() }
       // If the same listener is repeated many times, even the last name is taken, and
       // `refuseDuplicateNames` rejects the manifest.
       assign(

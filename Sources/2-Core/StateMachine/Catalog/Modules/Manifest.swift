@@ -88,16 +88,13 @@ struct Manifest {
 
   private mutating func addEmitter(_ item: ManifestObject) throws(Refusal) {
     let event = try item.text("event") ?? ""
-    if let refusal = Names.refuse(event: event, item.field("event"), at: version) {
-      throw refusal
-    }
+    if let refusal = Names.refuse(event: event, item.field("event")) { throw refusal }
     emitters.append(Label(event, try item.text("description") ?? ""))
-    if version.follows(.eventTypes) { declarations.append(try EmitterDeclaration(item)) }
+    declarations.append(try EmitterDeclaration(item))
   }
 
   private func handler(_ item: ManifestObject) throws(Refusal) -> ModuleState.Handler {
-    if let refusal = Names.refuse(job: try item.text("name") ?? "", item.field("name"), at: version)
-    {
+    if let refusal = Names.refuse(job: try item.text("name") ?? "", item.field("name")) {
       throw refusal
     }
     var job = try job(item)
@@ -114,9 +111,7 @@ struct Manifest {
   /// gives it one.
   private func subscription(_ item: ManifestObject) throws(Refusal) -> ModuleState.Subscription {
     let pattern = try item.text("event") ?? ""
-    if let refusal = Names.refuse(pattern: pattern, item.field("event"), at: version) {
-      throw refusal
-    }
+    if let refusal = Names.refuse(pattern: pattern, item.field("event")) { throw refusal }
     let job = try job(item)
     guard job.payloadSchema.isEmpty || job.parameters != nil else {
       throw .badLaunch(

@@ -6,7 +6,7 @@ public struct ManifestKey: Sendable {
   public enum Value: Hashable, Sendable {
     case text(maximum: Int)
     case number(ClosedRange<Int64>)
-    /// A number or, from machine version 10 on, a string from `1%` to `100%`.
+    /// A number or a string from `1%` to `100%`.
     case numberOrPercent(ClosedRange<Int64>)
     /// A string with a unit, or a whole number of milliseconds.
     case duration(maximum: TimeSpan)
@@ -47,7 +47,7 @@ public struct ManifestKey: Sendable {
 
   init(
     _ name: String, _ value: Value, _ defaultValue: String, _ meaning: String,
-    since: MachineVersion = .v1
+    since: MachineVersion = .v12
   ) {
     self.since = since
     self.name = name
@@ -85,8 +85,7 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
       description,
       ManifestKey(
         "edition", ManifestValue<UInt32>.edition.kind, "2027",
-        "The `edition` of all jobs and listeners.", since: .v12
-      ),
+        "The `edition` of all jobs and listeners."),
       ManifestKey(
         "capabilities", .object(.capabilities), "none",
         "The jobs, events and routes that the module provides."),
@@ -94,7 +93,7 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
     .capabilities: [
       ManifestKey("jobs", .object(.jobs), "none", ""),
       ManifestKey("events", .object(.events), "none", ""),
-      ManifestKey("routes", .list(.route), "none", "The module's hooks.", since: .v9),
+      ManifestKey("routes", .list(.route), "none", "The module's hooks."),
     ],
     .jobs: [ManifestKey("handlers", .list(.handler), "none", "The module's jobs.")],
     .events: [
@@ -141,8 +140,7 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
   private static let description = ManifestKey(
     "description", .text(maximum: Bounds.text), "none", "A human-readable description.")
   private static let job = FieldTable.job.manifestKeys(in: [])
-  /// The keys of release 0.2.0, in its order. The order must not change, because refusals list the
-  /// allowed keys and are replicated.
+  /// The order of these keys must not change, because refusals list the allowed keys and are replicated.
   private static let sharedKeys = [
     "description", "timeout", "retries", "queue", "priority", "concurrency", "config", "resources",
     "indexedLabels", "payloadSchema",
@@ -173,14 +171,11 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
       "The name of the listener's job."),
   ]
   /// The job keys that a listener accepts. A listener is started by events, so it has no schedule.
-  private static let listenerJob: [ManifestKey] = job.compactMap { key in
-    var key = key
-    if key.name == "enabled" { key.since = .v9 }
-    if key.name == "payloadSchema" { key.since = .v10 }
+  private static let listenerJob: [ManifestKey] = job.filter { key in
     let isListed = (listenerKeys + ListenerOptions.keys).contains { $0.name == key.name }
     let isForSchedules = ["schedule", "timezone", "atBoot", "orderGroup", "watched"].contains(
       key.name)
-    return isListed || isForSchedules ? nil : key
+    return !isListed && !isForSchedules
   }
 
   private static let schedules = ManifestKey(
@@ -188,8 +183,7 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
     """
     Additional schedules, or the `default` schedule if it needs more settings than `schedule` \
     and `timezone`.
-    """,
-    since: .v9)
+    """)
   private static let scheduleKeys = [
     ManifestKey(
       "name", .text(maximum: 255), "default",

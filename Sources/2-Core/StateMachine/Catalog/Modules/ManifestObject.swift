@@ -41,7 +41,6 @@ struct ManifestObject {
   /// values, and `300000.0` for whole numbers.
   private func value(_ name: String) -> JSON? {
     let value = member(name)
-    guard version.follows(.lenientManifestValues) else { return value }
     guard case .number(let text) = value else { return value == .null ? nil : value }
     let parts = text.utf8.split(separator: UInt8(ascii: "."))
     guard parts.count == 2, parts[1].allSatisfy({ $0 == UInt8(ascii: "0") }) else { return value }
@@ -153,7 +152,7 @@ struct ManifestObject {
 
   /// Reads a percentage such as `"25%"`. Returns nil if the value is not a string.
   func percent(_ name: String) throws(Refusal) -> UInt32? {
-    guard version.follows(.wavePercentages), let text = value(name)?.text else { return nil }
+    guard let text = value(name)?.text else { return nil }
     guard let percent = Target.percent(in: text) else {
       throw .wrongType(field(name), expected: .wave)
     }
@@ -177,7 +176,7 @@ struct ManifestObject {
     guard let value = value(name) else { return nil }
     let range: ClosedRange<Int64> = 1...(1 << 50)
     if let number = value.integer, range.contains(number) { return number }
-    guard version.follows(.lenientManifestValues), let text = value.text else {
+    guard let text = value.text else {
       throw .numberExpected(field(name), minimum: range.lowerBound, maximum: range.upperBound)
     }
     guard let size = ByteCount(text: text).map({ Int64(clamping: $0.rawValue) }),

@@ -20,7 +20,7 @@ struct ManifestEntry<Value>: Sendable {
   /// - Parameter path: the key, preceded by the keys of its enclosing objects, as in `retry/delay`.
   init(
     _ path: String, _ value: ManifestValue<Value>, _ defaultValue: String = "",
-    _ meaning: String = "", since: MachineVersion = .v1
+    _ meaning: String = "", since: MachineVersion = .v12
   ) {
     let keys = path.split(separator: "/").map { String($0) }
     objects = keys.dropLast()
@@ -102,14 +102,11 @@ extension ManifestValue where Value: WireEnum {
 }
 
 extension ManifestValue {
-  /// - Parameter count: returns the number of choices that a machine version knows.
-  static func choices<Choice: WireEnum>(count: @escaping @Sendable (_ version: UInt32) -> Int)
-    -> Self where Value == [Choice]
-  {
+  /// - Parameter count: the number of values, from the first on, that a manifest may name.
+  static func choices<Choice: WireEnum>(count: Int) -> Self where Value == [Choice] {
     Self(kind: .choices(ManifestValue<Choice>.words)) { object, key throws(Refusal) in
       try object.texts(key)?.map { text throws(Refusal) in
-        try ManifestValue<Choice>.value(
-          of: text, object.field(key), amongFirst: count(object.version))
+        try ManifestValue<Choice>.value(of: text, object.field(key), amongFirst: count)
       }
     }
   }

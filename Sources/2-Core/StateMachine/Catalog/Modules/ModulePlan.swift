@@ -97,7 +97,9 @@ extension StateMachine {
   /// and will be recreated.
   func lastDeclaration(of slot: Int32, in old: ModuleState) -> ModuleState.Handler? {
     let job = jobs[job: slot]
-    guard job.deletion == .none || job.isSuspended else { return nil }
+    guard job.deletion == .none || job.isSuspended, version.follows(settled: .suspendedJobs) else {
+      return nil
+    }
     return old.jobs.contains(job.id) ? old.declaration(of: job.name) : job.lastDeclaration
   }
 
@@ -116,7 +118,7 @@ extension StateMachine {
   ) -> ModulePlan.Item {
     var definition = definition
     definition.bundle = module.bundle
-    if version.follows(.attachedJobs) { definition.useFiles(of: module) }
+    if version.follows(settled: .attachedJobs) { definition.useFiles(of: module) }
     var change = ModulePlan.Change(kind: "job", name: definition.name, change: "created")
     guard let slot = jobs.slot(named: definition.name), jobs[job: slot].isDeclared(by: module.id)
     else {
@@ -131,7 +133,7 @@ extension StateMachine {
       item.definition = definition.deployed(over: current, since: declared, at: version)
     }
     // The merge may have kept a handler that an operator set.
-    if version.follows(.attachedJobs) { item.definition.useFiles(of: module) }
+    if version.follows(settled: .attachedJobs) { item.definition.useFiles(of: module) }
     item.disableRecord = disableRecord(of: slot, declared: declared)
     if item.disableRecord != nil {
       item.definition.isEnabled = false
@@ -145,8 +147,8 @@ extension StateMachine {
     case .omitted, .orphaning, .cancelling, .deletedWithModule, .cleaningUp, .cleaningUpWithModule:
       break
     }
-    if isChanged { change.changedFields = item.definition.differences(from: current, at: version) }
-    change.keptFields = item.definition.differences(from: definition, at: version)
+    if isChanged { change.changedFields = item.definition.differences(from: current) }
+    change.keptFields = item.definition.differences(from: definition)
     change.disabled = item.disableRecord?.message
     changes.append(change)
     return item

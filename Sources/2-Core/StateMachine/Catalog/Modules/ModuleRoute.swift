@@ -25,11 +25,12 @@ struct ModuleRoute: Sendable, Hashable {
 
   /// The bit in the stored role that indicates that a secret follows.
   private static let signedBit: UInt64 = 0x100
-  /// The bit in the stored role that indicates that the fields of machine version 10 follow.
+  /// The bit in the stored role that indicates that further fields follow.
   private static let headersBit: UInt64 = 0x200
   private static let maxHeaders = 32
-  private static let firstSchemes = ["hmac", "gitlab-token", "standard-webhooks"]
-  private static let schemes = firstSchemes + ["stripe", "slack", "svix"]
+  private static let schemes = [
+    "hmac", "gitlab-token", "standard-webhooks", "stripe", "slack", "svix",
+  ]
   private static let headerPrefix = "headers."
   private static let roles: [Access.Role] = [.publisher, .operator, .admin]
 
@@ -55,18 +56,16 @@ struct ModuleRoute: Sendable, Hashable {
       "`\(HookSignature.defaultHeader)`", "The HTTP header that carries the signature."),
     ManifestKey(
       "signatureScheme", .choice(schemes), "`hmac`",
-      "How the sender proves that it knows the secret.", since: .v10),
+      "How the sender proves that it knows the secret."),
     ManifestKey(
       "timestampHeader", .text(maximum: HookSignature.maxHeaderBytes), "none",
-      "The HTTP header with the Unix time that the sender signs before a colon and the body.",
-      since: .v10),
+      "The HTTP header with the Unix time that the sender signs before a colon and the body."),
     ManifestKey(
       "headers", .texts, "none",
       """
       Up to \(maxHeaders) HTTP headers that the event keeps, in addition to `X-GitHub-Event` and \
       `X-Gitlab-Event`.
-      """,
-      since: .v10),
+      """),
   ]
   static let dedupKeys = [
     ManifestKey(
@@ -81,9 +80,7 @@ struct ModuleRoute: Sendable, Hashable {
     name = try item.text("name") ?? ""
     if let refusal = Names.refuse(name, item.field("name")) { throw refusal }
     event = try item.text("event") ?? ""
-    if let refusal = Names.refuse(event: event, item.field("event"), at: item.version) {
-      throw refusal
-    }
+    if let refusal = Names.refuse(event: event, item.field("event")) { throw refusal }
     description = try item.text("description") ?? ""
     keyPointer = try item.text("key") ?? ""
     try IndexedLabelValidation.check(pointer: keyPointer, item.field("key"))
@@ -97,9 +94,7 @@ struct ModuleRoute: Sendable, Hashable {
     try readScheme(item)
     try readHeaders(item)
     guard let dedup = try item.object("dedup") else { return }
-    dedupPointers = try dedup.pointers("by") {
-      item.version.follows(.hookSenders) && ModuleRoute.header(in: $0) != nil
-    }
+    dedupPointers = try dedup.pointers("by") { ModuleRoute.header(in: $0) != nil }
     for name in dedupPointers.compactMap(ModuleRoute.header) {
       try check(header: name, dedup.field("by"))
     }
@@ -130,8 +125,9 @@ struct ModuleRoute: Sendable, Hashable {
       timestampHeader = name
     }
     let word = try item.string("signatureScheme") ?? "hmac"
-    let known = item.version.follows(.hookSenders) ? Self.schemes : Self.firstSchemes
-    if !known.contains(word) { throw .unknownMember(item.field("signatureScheme"), allowed: known) }
+    guard Self.schemes.contains(word) else {
+      throw .unknownMember(item.field("signatureScheme"), allowed: Self.schemes)
+    }
     switch word {
     case "gitlab-token":
       (signatureScheme, signatureHeader) = (.gitlabToken, HookHeaders.gitLabToken)
@@ -273,7 +269,7 @@ struct ModuleRoute: Sendable, Hashable {
     for value in values { record.hash(Hash128(of: value)) }
     // A header beside pointers may be only the kind of the call, so it cannot replace their values.
     let inBody = zip(dedupPointers, values).filter { Self.header(in: $0.0) == nil }.map { $0.1 }
-    let blanks = (version.follows(.blankHookIDs) ? ["", "null", "\"\""] : [""]).map {
+    let blanks = (version.follows(settled: .blankHookIDs) ? ["", "null", "\"\""] : [""]).map {
       Bytes($0.utf8)
     }
     let isBlank = (inBody.isEmpty ? values : inBody).allSatisfy { blanks.contains($0) }
@@ -283,7 +279,7 @@ struct ModuleRoute: Sendable, Hashable {
       record.text(header.value)
     }
     // A missing value may be a misspelled pointer, and the others alone may not identify the call.
-    if isBlank || version.follows(.partialHookIDs) && values.contains(where: \.isEmpty) {
+    if isBlank || version.follows(settled: .partialHookIDs) && values.contains(where: \.isEmpty) {
       let id = messageID.first.map(value) ?? []
       record.hash(id.isEmpty ? Hash128(of: new.payload) : Hash128(of: id, seed: 1))
     }

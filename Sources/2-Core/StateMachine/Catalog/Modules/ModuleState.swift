@@ -228,13 +228,6 @@ struct ModuleTable: Sendable {
 
   init() {}
 
-  /// Returns the first module whose name or id matches. Machine versions 1 and 2 depend on this
-  /// behaviour.
-  func index(named text: String) -> Int? {
-    let id = RecordID(text: text)
-    return modules.firstIndex { $0.name == text || $0.id == id }
-  }
-
   func index(ofName name: String) -> Int? { modules.firstIndex { $0.name == name } }
 
   /// Looks for a name first and for an id second, because a name may look like another module's id.

@@ -2,8 +2,8 @@ import Messages
 import Units
 
 extension Rendering {
-  /// Converts a module to its message. NUL characters are removed, because release 0.1.0 accepted
-  /// manifests with strings that a message cannot carry.
+  /// Converts a module to its message. NUL characters are removed, because a stored manifest may
+  /// have strings that a message cannot carry.
   static func module(_ state: ModuleState) -> Module {
     var module = Module(name: state.name)
     module.id = text(state.id)
@@ -56,7 +56,7 @@ extension StateMachine {
     -> QueryStep
   {
     let page = try Page(
-      of: listName("modules"), request.pageSize, request.pageToken, request.filter, request.orderBy,
+      of: "modules", request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: ["name", .init("enabled", .flag), .init("create_time", .time)])
     let selected = page.select(
       modules.modules.filter { visibility.shows(module: $0.name) }, key: { $0.id.rawValue },

@@ -5,15 +5,14 @@ public import Units
 /// It runs the module's newest files, is out of service while the module is disabled, and is
 /// deleted with it.
 ///
-/// Jobs from earlier machine versions only name their module. They are attached when the module
-/// next changes, so that raising the machine version rewrites no records.
+/// A job from converted data may only name its module. It is attached when the module next changes.
 extension StateMachine {
   /// The maximum number of attached jobs that one response lists.
   static let maxListedAttachedJobs = 1_000
 
   /// Attaches a job to the module that its definition names, or detaches it.
   mutating func attachToModule(_ slot: Int32, _ output: inout ApplyOutput) {
-    guard version.follows(.attachedJobs), mayBeAttached(slot) else { return }
+    guard version.follows(settled: .attachedJobs), mayBeAttached(slot) else { return }
     let name = jobs[version: jobs[job: slot].current].definition.module
     attach(slot, to: modules.index(ofName: name).map { modules.modules[$0] }, &output)
   }
@@ -73,7 +72,7 @@ extension StateMachine {
 
   /// Returns the jobs that are attached to a module. O(jobs), like every change to a module.
   func attachedJobs(of module: String) -> [Int32] {
-    guard version.follows(.attachedJobs) else { return [] }
+    guard version.follows(settled: .attachedJobs) else { return [] }
     return jobs.order.filter {
       mayBeAttached($0) && jobs[version: jobs[job: $0].current].definition.module == module
     }

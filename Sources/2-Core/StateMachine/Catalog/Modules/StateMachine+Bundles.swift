@@ -58,7 +58,7 @@ extension StateMachine {
   /// The oldest upload that no module uses, if there are more such uploads than deploys in progress
   /// can explain. Without this, one operator's uploads could push out the history of every module.
   private var abandonedBundle: ContentHash? {
-    guard version.follows(.abandonedBundlesAreRemoved) else { return nil }
+    guard version.follows(settled: .abandonedBundlesAreRemoved) else { return nil }
     let used = Set(
       modules.modules.flatMap(\.bundles)
         + jobs.versions.filter { $0.job >= 0 }.map(\.definition.bundle))

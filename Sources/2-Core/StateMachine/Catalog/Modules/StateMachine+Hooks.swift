@@ -15,13 +15,11 @@ extension StateMachine {
     func header(_ name: String) -> String? {
       request.headers.first { $0.key.utf8.elementsEqual(name.utf8) }?.value
     }
-    if version.follows(.hookHeaders) {
-      // A deploy may have changed the route since `Services` selected the headers.
-      new.headers = ModuleRoute.keptHeaders(route.headers, value: header)
-      new.hasHTTPHeaders = !new.headers.isEmpty
-    }
+    // A deploy may have changed the route since `Services` selected the headers.
+    new.headers = ModuleRoute.keptHeaders(route.headers, value: header)
+    new.hasHTTPHeaders = !new.headers.isEmpty
     let fingerprint = route.fingerprint(of: new, module: module.id, version: version) {
-      version.follows(.hookSenders) ? header($0) : nil
+      version.follows(settled: .hookSenders) ? header($0) : nil
     }
     if let fingerprint {
       var first = hookCalls.find(fingerprint, at: time)
@@ -91,12 +89,11 @@ extension StateMachine {
 
   /// Returns the headers that the event of a call would keep, and those that identify the call.
   public func keptHeaders(of request: CallHookRequest, among headers: HookHeaders) -> [Label] {
-    guard version.follows(.hookHeaders) else { return [] }
     // An earlier entry that is not applied yet may create or enable the route.
     let route = modules.index(nameOrID: request.module).flatMap {
       modules.modules[$0].routes.first { $0.name == request.route }
     }
-    let whole = Set(version.follows(.hookSenders) ? route?.dedupHeaders ?? [] : [])
+    let whole = Set(route?.dedupHeaders ?? [])
     return ModuleRoute.keptHeaders(route?.headers ?? []) { whole.contains($0) ? nil : headers[$0] }
       + whole.sorted().compactMap { name in
         headers[name].map { Label(name, $0.prefix(bytes: HookHeaders.maxBytes)) }

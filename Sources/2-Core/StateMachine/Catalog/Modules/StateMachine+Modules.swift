@@ -36,13 +36,13 @@ extension StateMachine {
     var module = known.map { modules.modules[$0] } ?? ModuleState()
     let old = module
     module.apply(manifest, bundle: hash, bytes: request.manifest)
-    if version.follows(.functionHandlers) { module.scripts = try StateMachine.scripts(of: request) }
+    module.scripts = try StateMachine.scripts(of: request)
     let enables = request.enable || module.isEnabled
     if enables { try checkRegistration(of: module) }
     let isSame =
       known != nil && old.manifest == module.manifest && old.bundle == module.bundle
       && old.scripts == module.scripts && enables == old.isEnabled
-      && (!enables || hasJobs(of: module))
+      && (!enables || hasJobs(of: module) || !version.follows(settled: .suspendedJobs))
     module.isEnabled = enables
     var response = ApplyModuleResponse()
     let plan = isSame ? ModulePlan() : planRegistration(of: module, since: old)
@@ -212,8 +212,11 @@ extension StateMachine {
         changes = plan.changes
         module.isEnabled = true
         register(plan, &module, principal: command.principal, &output)
-      } else {
+      } else if version.follows(settled: .suspendedJobs) {
         changes = suspendJobs(of: &module, &output)
+      } else {
+        orphan(module.jobs, principal: command.principal, &output)
+        (module.jobs, module.listeners, module.isEnabled) = ([], [], false)
       }
       put(module, &output)
       announceModule(

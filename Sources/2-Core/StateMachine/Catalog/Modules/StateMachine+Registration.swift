@@ -8,7 +8,8 @@ extension StateMachine {
   mutating func register(
     _ plan: ModulePlan, _ module: inout ModuleState, principal: String, _ output: inout ApplyOutput
   ) {
-    module.jobs = []
+    guard module.isEnabled || version.follows(settled: .suspendedJobs) else { return }
+    let old = exchange(&module.jobs, with: [])
     module.listeners = []
     for item in plan.items {
       guard module.isEnabled || item.slot != nil else { continue }
@@ -19,6 +20,9 @@ extension StateMachine {
         listener.options = subscription.options
         module.listeners.append(listener)
       }
+    }
+    guard version.follows(settled: .suspendedJobs) else {
+      return orphan(old.filter { !module.jobs.contains($0) }, principal: principal, &output)
     }
     for job in plan.omitted {
       jobs[job: job.slot].lastDeclaration = job.lastDeclaration

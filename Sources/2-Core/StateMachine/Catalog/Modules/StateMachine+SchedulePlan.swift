@@ -92,7 +92,7 @@ extension StateMachine {
     let isSame =
       declared?.schedule == handler.schedule
       && (declared?.zone == handler.zone
-        || version.follows(.zoneAloneKeepsSchedule) && handler.schedule.isEmpty)
+        || version.follows(settled: .zoneAloneKeepsSchedule) && handler.schedule.isEmpty)
     guard let slot = item.slot, let index = scheduleIndex(of: slot, "default") else {
       guard !handler.schedule.isEmpty else { return }
       guard item.slot != nil else {

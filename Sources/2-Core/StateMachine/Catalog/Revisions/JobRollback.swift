@@ -29,7 +29,7 @@ struct JobRollback {
     var snapshot = revision.snapshot
     if snapshot.schedules != nil { snapshot.schedule = nil }
     extras = snapshot
-    var job = snapshot.source(at: version)
+    var job = snapshot.source
     (job.id, job.version) = (revision.job.text, revision.number)
     var update = UpdateJobRequest()
     (update.job, update.updateMask) = (job, JobRollback.mask(at: version))
@@ -103,14 +103,12 @@ extension StateMachine {
     guard jobs.slot(named: job.name).map({ jobs[job: $0].id.text }) == job.id else {
       throw .notFound(.job, name: job.name)
     }
-    return try updateJob(
-      request, command, restoring: version.follows(.jobUnits) ? rollback.extras : nil, &output)
+    return try updateJob(request, command, restoring: rollback.extras, &output)
   }
 
   /// Gives the version that a rollback restores the keys that keep its behaviour.
   func converted(rollback request: UpdateJobRequest) -> UpdateJobRequest {
-    guard version.follows(.editions), let old = request.job, let slot = jobs.slot(named: old.name)
-    else { return request }
+    guard let old = request.job, let slot = jobs.slot(named: old.name) else { return request }
     var request = request
     request.job = conversion(ofVersionsOf: slot, running: old.steps)(old)
     return request

@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// Makes all schedules of a job part of its versions, from machine version 11 on.
+/// Makes all schedules of a job part of its versions.
 extension JobSnapshot {
   /// Every change copies all schedules of its job, so larger sets are not recorded.
   static let (maxSchedules, maxScheduleBytes) = (100, 256 << 10)
@@ -76,7 +76,7 @@ extension StateMachine {
   func fullSnapshot(ofJob slot: Int32) -> JobSnapshot {
     var full = snapshot(ofJob: slot)
     let ids = jobs[job: slot].schedules
-    guard version.follows(.jobUnits), ids.count <= JobSnapshot.maxSchedules else { return full }
+    guard ids.count <= JobSnapshot.maxSchedules else { return full }
     let all = ids.compactMap { schedule($0) }
     let bytes = all.reduce(0) { $0 + $1.payload.count + $1.resource.count }
     if bytes <= JobSnapshot.maxScheduleBytes { full.schedules = all.map { $0.replacing($0) } }
@@ -86,7 +86,8 @@ extension StateMachine {
   /// Returns the version that a change of one of the job's schedules is about to end. Returns nil if the
   /// command has already given the job a version, or if the job's schedules are not recorded.
   func versionEndedBySchedule(of job: RecordID) -> JobSnapshot? {
-    guard version.follows(.jobUnits), job != entry.versionedJob, let slot = jobs.slot(of: job)
+    guard version.follows(settled: .jobUnits), job != entry.versionedJob,
+      let slot = jobs.slot(of: job)
     else {
       return nil
     }

@@ -1,8 +1,8 @@
 import Messages
 import Units
 
-/// The stored job versions that a requeue with `keep_definition` runs. The leader reads them, and adds
-/// them to the end of the command, from machine version 10 on.
+/// The stored job versions that a requeue with `keep_definition` runs. The leader reads them, and
+/// adds them to the end of the command.
 struct KeptDefinitions: Hashable, Sendable {
   struct Item: Hashable, Sendable {
     var job: RecordID
@@ -56,7 +56,7 @@ struct KeptDefinitions: Hashable, Sendable {
     record.number(items.count)
     for item in items {
       record.id(item.job)
-      // No version has the number 0, so it marks the field that machine version 10 lacks.
+      // No version has the number 0, so it marks this optional field.
       if item.namedAt != .none {
         record.number(UInt64(0))
         record.id(item.namedAt)
@@ -83,9 +83,7 @@ struct KeptDefinitions: Hashable, Sendable {
 extension StateMachine {
   /// Adds the definitions to an encoded `RequeueCommand`.
   func addKeptDefinitions(to body: Bytes) -> QueryStep {
-    guard version.follows(.requeueKeepsEarlierDefinition), let command = RequeueCommand(body[...]),
-      let options = command.options
-    else {
+    guard let command = RequeueCommand(body[...]), let options = command.options else {
       return .answer(body)
     }
     let wanted = zip(command.sources, options.origins).map { (job: $0.job, number: $1.jobVersion) }
@@ -139,10 +137,6 @@ extension StateMachine {
     let same = newestVersion(of: job, ifDefinedAs: number)
     let gone = Refusal.definitionGone(
       command.sources[index].execution, version: number, newest: jobs[job: job].number)
-    guard version.follows(.requeueKeepsEarlierDefinition) else {
-      if same == nil { throw gone }
-      return nil
-    }
     let known = (jobs.version(number, of: job) ?? same).map { jobs[version: $0].definition }
     let stored = options.definitions[id, number].map { item in
       item.definition.following(jobs[job: job].renames, after: number) {

@@ -17,12 +17,10 @@ struct JobSnapshot: Hashable, Sendable {
   }
 
   /// The job as it was written. Updates are applied to this message.
-  func source(at version: UInt32) -> Job {
+  var source: Job {
     var job = definition.message
     (job.name, job.enabled) = (definition.name, definition.isEnabled)
-    if version.follows(.completeJobMessages), job.resources == nil,
-      definition.limits != AttemptLimits()
-    {
+    if job.resources == nil, definition.limits != AttemptLimits() {
       job.resources = definition.resourceLimits
     }
     setTiming(of: &job)

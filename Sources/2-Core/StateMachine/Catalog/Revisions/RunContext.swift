@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// What an ended execution ran with. It is stored from machine version 10 on.
+/// What an ended execution ran with.
 struct RunContext: Hashable, Sendable {
   struct SecretVersion: Hashable, Sendable {
     var name: String

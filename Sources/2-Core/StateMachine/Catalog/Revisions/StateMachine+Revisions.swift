@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// Records the versions of jobs, from machine version 10 on. Only queries read these records.
+/// Records the versions of jobs. Only queries read these records.
 extension StateMachine {
   func timing(ofJob slot: Int32) -> JobSnapshot.Timing? {
     scheduleIndex(of: slot, "default").map { schedules[$0].timing }
@@ -20,7 +20,6 @@ extension StateMachine {
   mutating func noteRevision(
     of slot: Int32, after previous: JobSnapshot?, _ output: inout ApplyOutput
   ) {
-    guard version.follows(.jobRevisions) else { return }
     let (id, number) = (jobs[job: slot].id, jobs[job: slot].number)
     let next = RecordID(index: index, position: UInt16(clamping: entry.position))
     let namedAt: RecordID = jobs.directory.renamed.latest.isEmpty ? .none : next
@@ -62,7 +61,7 @@ extension StateMachine {
   /// Writes the versions that a command has created, with the command's principal as their author.
   mutating func writeRevisions(of command: Invocation, _ output: inout ApplyOutput) {
     let restored = command.kind == .rollbackJob ? (try? JobRollback(command))?.restored : nil
-    let isApply = command.kind == .applyJobs && version.follows(.syncing)
+    let isApply = command.kind == .applyJobs
     let commit = isApply ? (try? ApplyJobsRequest(decoding: command.item.body))?.commit : nil
     for var revision in completedRevisions {
       revision.commit = commit ?? ""
@@ -97,7 +96,7 @@ extension StateMachine {
   mutating func recordEarlierVersions(
     of slot: Int32, current: JobSnapshot, _ output: inout ApplyOutput
   ) {
-    guard version.follows(.jobRevisions), !jobs[job: slot].hasRevisions else { return }
+    guard !jobs[job: slot].hasRevisions else { return }
     jobs[job: slot].hasRevisions = true
     for known in versionsInOrder(of: slot) {
       var revision = revision(inMemory: known)
@@ -119,7 +118,6 @@ extension StateMachine {
 
   /// Records that a version is leaving memory, so that no later execution can use it.
   func retire(version slot: Int32, _ output: inout ApplyOutput) {
-    guard version.follows(.jobRevisions) else { return }
     let (job, number) = (jobs[version: slot].job, jobs[version: slot].number)
     let id = jobs[job: job].id
     if !jobs[job: job].hasRevisions { record(earlier: revision(inMemory: slot), &output) }
@@ -132,7 +130,6 @@ extension StateMachine {
   /// Hands the versions of a job that is being removed over to retention. They stay for as long as
   /// their executions do.
   mutating func retireVersions(ofRemoved slot: Int32, _ output: inout ApplyOutput) {
-    guard version.follows(.jobRevisions) else { return }
     let (id, newest) = (jobs[job: slot].id, jobs[job: slot].number)
     let hasRun = jobs[job: slot].counts.created > 0
     if hasRun {

@@ -24,11 +24,9 @@ public struct FireCommand: Hashable, Sendable {
   /// The first scheduled time after `through`, or `distantFuture` if there is none.
   public var next: Instant
   /// The times that a user asked to skip, if the range has several times and any of them is
-  /// skipped. The leader lists them because apply cannot compute the times in a range. Used from
-  /// machine version 6 on.
+  /// skipped. The leader lists them because apply cannot compute the times in a range.
   public var requested: RequestedSkips?
-  /// The times that a calendar or a window excludes, if any. None of them is in `madeUp` or
-  /// `requested`. This property and `excludedUntil` are used from machine version 9 on.
+  /// The times that a calendar or a window excludes, if any. None of them is in `madeUp` or `requested`.
   public var excluded: Excluded?
   /// See `NextDue.excludedUntil`.
   public var excludedUntil = Instant.epoch
@@ -172,8 +170,7 @@ public struct NextDue: Hashable, Sendable {
   /// there is none. Otherwise the epoch.
   public var excludedUntil = Instant.epoch
 
-  /// The maximum length of `problem` in bytes. Release 0.1.0 truncates the text to 128 characters
-  /// when it reads it. That never removes anything, so old and new nodes store the same text.
+  /// The maximum length of `problem` in bytes.
   private static let maxProblem = 128
 
   public init(

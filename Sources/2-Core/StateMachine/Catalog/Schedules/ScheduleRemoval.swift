@@ -61,7 +61,8 @@ extension StateMachine {
   /// Returns how many of a job's schedules are removed in the same entry as the job.
   func removedAtOnce(with job: Int32) -> Int {
     let count = jobs[job: job].schedules.count
-    return version.follows(.longWorkInSteps) && count > StateMachine.removedPerEntry ? 0 : count
+    return version.follows(settled: .longWorkInSteps) && count > StateMachine.removedPerEntry
+      ? 0 : count
   }
 
   /// Removes all schedules of a job. If `principal` is set, publishes a `schedule.deleted` event in
@@ -74,7 +75,8 @@ extension StateMachine {
     var removal = ScheduleRemoval(job: id, jobName: jobs[job: job].name, principal: principal)
     removal.left = schedules.removeAll(of: id, onProgress: output.onProgress)[...]
     jobs[job: job].schedules = []
-    guard version.follows(.longWorkInSteps), removal.left.count > StateMachine.removedPerEntry
+    guard version.follows(settled: .longWorkInSteps),
+      removal.left.count > StateMachine.removedPerEntry
     else {
       for item in removal.left { remove(item, removal, &output) }
       return

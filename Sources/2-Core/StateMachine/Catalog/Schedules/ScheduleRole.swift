@@ -1,7 +1,6 @@
 public import Units
 
-/// How a live execution affects the overlap policy of its schedule. Before machine version 9, every
-/// execution is `own`.
+/// How a live execution affects the overlap policy of its schedule.
 enum ScheduleRole: UInt8, Hashable, Sendable {
   /// A scheduled or triggered run. The overlap policy decides what happens to the next scheduled
   /// run.
@@ -71,7 +70,7 @@ extension StateMachine {
   /// If each date has work of its own, repairing one must not cost another, so a requeue counts as a
   /// backfill.
   func overlapRole(_ role: ScheduleRole, in index: Int) -> ScheduleRole {
-    guard role == .requeue, version.follows(.requeuesSpareDates),
+    guard role == .requeue, version.follows(settled: .requeuesSpareDates),
       let job = jobs.slot(of: schedules[index].job), dependsOnDate(jobs[job: job].name)
     else { return role }
     return .backfill

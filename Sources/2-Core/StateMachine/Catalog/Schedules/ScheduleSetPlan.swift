@@ -97,7 +97,6 @@ extension StateMachine {
   /// Returns the schedules that an apply or a rollback gives to its jobs, or nil if the command does not
   /// replace all their schedules.
   func scheduleSet(of command: Invocation) -> [Schedule]? {
-    guard version.follows(.jobUnits) else { return nil }
     if command.kind == .rollbackJob { return (try? JobRollback(command))?.scheduleMessages }
     guard command.kind == .applyJobs, let request: ApplyJobsRequest = try? command.request(),
       request.withSchedules

@@ -49,7 +49,7 @@ extension ScheduleState {
     pausedUntil != .epoch && isEnabled && !isSuspended ? pausedUntil : nil
   }
 
-  /// Whether the schedule's record needs format 2, which was added in machine version 9.
+  /// Whether the schedule's record needs format 2.
   @inline(__always)
   var isExtended: Bool {
     storedOptions != nil || pausedUntil != .epoch || !leftOut.isEmpty || madeUpThrough != .epoch

@@ -110,8 +110,7 @@ public struct ScheduleState: Sendable, Hashable {
   public internal(set) var lastExecution = RecordID.none
   /// The runs that wait for an earlier execution to end, oldest first.
   public internal(set) var buffered: [Buffered] = []
-  /// The history of skipped runs. It is nil until a run is skipped under machine version 7 or
-  /// later.
+  /// The history of skipped runs. It is nil until a run is skipped.
   var skips: SkipHistory?
   var leftOut: [LeftOut] = []
   /// The last scheduled time that a freeze skipped and that was run afterwards.
@@ -132,9 +131,9 @@ public struct ScheduleState: Sendable, Hashable {
     public internal(set) var due: Instant
     /// The number of scheduled times that the run represents; 0 for a manual trigger.
     public internal(set) var standsFor: UInt64
-    /// The payload of a trigger that has its own. Used from machine version 9 on.
+    /// The payload of a trigger that has its own.
     var payload: TriggerPayload?
-    /// The principal that triggered the run, for approvals. Used from machine version 10 on.
+    /// The principal that triggered the run, for approvals.
     var requester = ""
 
     /// Stored before `standsFor` when a requester follows.

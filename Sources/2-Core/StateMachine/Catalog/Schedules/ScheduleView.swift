@@ -111,8 +111,7 @@ extension Rendering {
         untilTime: time(state.pausedUntil), permanent: state.isPausePermanent)
     }
     schedule.nextRunTime = state.isActive && state.nextRun != .distantFuture ? state.nextRun : nil
-    schedule.nextRunSkipped =
-      machine.version.follows(.skippedNextRunsAreShown) && state.skipsNextRun
+    schedule.nextRunSkipped = state.skipsNextRun
     if !state.problem.isEmpty { schedule.warnings = [state.problem] }
     if state.isActive, state.nextRun == .distantFuture, state.next != .distantFuture {
       schedule.warnings.append(

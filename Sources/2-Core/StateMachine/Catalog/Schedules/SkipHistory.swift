@@ -101,7 +101,6 @@ extension StateMachine {
     _ times: DueTimes, _ reason: SkipReason, on: RecordID = .none, madeUpBy: RecordID = .none,
     of index: Int, _ output: inout ApplyOutput
   ) {
-    guard version.follows(.skipHistory) else { return }
     var range = SkipRange(
       first: times.first, last: times.last, count: times.count, reason: reason, on: on,
       madeUpBy: madeUpBy, recorded: time)

@@ -80,7 +80,7 @@ extension StateMachine {
     } else {
       let (cause, late) = (causeOfDelay(at: index), isLate(command.due, index))
       // This run would start, and all newer ones that are due would be skipped because of it.
-      let yields = command.isOvertaken && cause == nil && version.follows(.newestLateRun)
+      let yields = command.isOvertaken && cause == nil && version.follows(settled: .newestLateRun)
       if yields, schedules[index].catchUp != .all { return skip(index, times, .overlap, &output) }
       guard decide(index, times, takesTurns: yields, &output) else { return }
       noteScheduledRun(of: index, late: late ? 1 : 0, delayedBy: cause, &output)
@@ -174,7 +174,8 @@ extension StateMachine {
         left = 0
       }
     case .all:
-      let takesTurns = version.follows(.missedRunsTakeTurns) && schedules[index].overlap != .allow
+      let takesTurns =
+        version.follows(settled: .missedRunsTakeTurns) && schedules[index].overlap != .allow
       var previous = command.madeUp.first == command.due ? times.previous : .epoch
       for due in command.madeUp where schedules[index].isActive && left > 0 {
         left -= 1
@@ -232,8 +233,8 @@ extension StateMachine {
     guard isBusy, overlap != .allow else { return start(index, waiting, as: role, &output) }
     // Before machine version 10, the buffer does not store who triggered a run, so that person could
     // approve their own run. Skip it instead.
-    if !version.follows(.indirectRequesters), waiting.standsFor == 0, overlap != .terminateOther,
-      let job = jobs.slot(of: schedules[index].job),
+    if !version.follows(settled: .indirectRequesters), waiting.standsFor == 0,
+      overlap != .terminateOther, let job = jobs.slot(of: schedules[index].job),
       requestRules(of: job)?.approval?.notSelf == true
     {
       return .overlap
@@ -282,7 +283,8 @@ extension StateMachine {
       let held = schedules[index].buffered.reduce(0) { $0 + ($1.payload?.bytes.count ?? 0) }
       return UInt64(held + payload.bytes.count) <= settings.payloadLimit
     }
-    guard version.follows(.bufferedRunsAreChecked), schedules[index].runs > 0, waiting.standsFor > 0
+    guard version.follows(settled: .bufferedRunsAreChecked), schedules[index].runs > 0,
+      waiting.standsFor > 0
     else {
       return true
     }
@@ -340,7 +342,8 @@ extension StateMachine {
     new.standsFor = waiting.standsFor
     new.role = role
     if waiting.standsFor == 0, tracksRequester(of: job) {
-      new.principal = version.follows(.indirectRequesters) ? waiting.requester : entry.triggeredBy
+      new.principal =
+        version.follows(settled: .indirectRequesters) ? waiting.requester : entry.triggeredBy
     }
     let decision = deduplicate(&new)
     guard decision.creates else { return .overlap }
@@ -420,7 +423,7 @@ extension StateMachine {
     let waiting = schedules[index].buffered.removeFirst()
     if let reason = start(index, waiting, as: role, &output) {
       skip(index, waiting.dueTimes, reason, &output)
-      if version.follows(.bufferedRunsAreChecked) { skipBuffered(index, reason, &output) }
+      if version.follows(settled: .bufferedRunsAreChecked) { skipBuffered(index, reason, &output) }
     } else if let range = schedules[index].skips?.newest, range.reason == .missed,
       range.last == waiting.due, range.count == waiting.standsFor
     {
@@ -454,19 +457,13 @@ extension StateMachine {
     _ index: Int, overlap: OverlapPolicy?, payload: Bytes?, contentType: String,
     _ output: inout ApplyOutput
   ) -> (execution: RecordID, reason: SkipReason?) {
-    let own = (schedules[index].payload, schedules[index].contentType)
     var waiting = ScheduleState.Buffered(due: time, standsFor: 0)
-    if version.follows(.indirectRequesters) { waiting.requester = entry.triggeredBy }
-    if let payload, version.follows(.triggersKeepPayloads) {
+    if version.follows(settled: .indirectRequesters) { waiting.requester = entry.triggeredBy }
+    if let payload {
       waiting.payload = ScheduleState.TriggerPayload(bytes: payload, contentType: contentType)
-    } else if let payload {
-      // Under earlier machine versions, a trigger loses its payload if it has to be buffered.
-      schedules[index].payload = payload
-      schedules[index].contentType = contentType
     }
     let before = schedules[index].lastExecution
     let reason = startOrBuffer(index, waiting, overlap ?? schedules[index].overlap, &output)
-    (schedules[index].payload, schedules[index].contentType) = own
     putSchedule(index, &output)
     if reason == nil { noteTrigger(of: index, &output) }
     let newest = schedules[index].lastExecution

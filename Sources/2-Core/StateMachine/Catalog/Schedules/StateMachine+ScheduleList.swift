@@ -35,8 +35,7 @@ extension StateMachine {
     _ request: ListSchedulesRequest, _ visibility: Visibility
   ) throws(Failure) -> QueryStep {
     let page = try Page(
-      of: listName("schedules"), request.pageSize, request.pageToken, request.filter,
-      request.orderBy,
+      of: "schedules", request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: StateMachine.scheduleFields, path: request.job)
     try HostFilter.check(page.filter)
     guard !request.job.isEmpty else {

@@ -48,8 +48,8 @@ extension StateMachine {
   mutating func pauseSchedule(
     ofFailed run: LiveExecution, _ state: ExecutionState, _ output: inout ApplyOutput
   ) {
-    guard version.follows(.watchdog), run.role.isRegular,
-      let index = schedules.index(of: run.schedule), schedules[index].options.pausesOnFailure
+    guard run.role.isRegular, let index = schedules.index(of: run.schedule),
+      schedules[index].options.pausesOnFailure
     else { return }
     pauseSchedule(at: index, after: run.id, state, &output)
   }

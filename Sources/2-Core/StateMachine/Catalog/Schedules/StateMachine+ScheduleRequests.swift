@@ -14,13 +14,11 @@ extension StateMachine {
       throw .required("schedule")
     }
     let slot = try job(message.job, "schedule.job")
-    if !version.follows(.scheduleOptions) {
-      ScheduleState.Options().fill(&message)
-    } else if message.zone.isEmpty, ["", "default"].contains(message.name) {
+    if message.zone.isEmpty, ["", "default"].contains(message.name) {
       message.zone = jobs[version: jobs[job: slot].current].definition.message.zone
     }
     var definition = try ScheduleValidation.definition(message, settings, "schedule")
-    if version.follows(.furtherSchedulesAreNamed), message.name.isEmpty,
+    if version.follows(settled: .furtherSchedulesAreNamed), message.name.isEmpty,
       scheduleIndex(of: slot, definition.name) != nil
     {
       message.name = name(forFurther: definition, of: slot)
@@ -64,7 +62,6 @@ extension StateMachine {
     var merged = try ScheduleValidation.merge(
       Rendering.schedule(self, index), message, request.updateMask, at: version)
     merged.name = schedules[index].name
-    if !version.follows(.scheduleOptions) { ScheduleState.Options().fill(&merged) }
     var isEnabledByOmission =
       request.updateMask.isEmpty && message.enabled == nil && !schedules[index].isEnabled
     if isEnabledByOmission, version.follows(.omissionKeepsDisabled) {
@@ -102,7 +99,7 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     try Bounds.check(text: request.note, "note")
     let index = try scheduleIndex(request.schedule)
-    let until = version.follows(.pausesCanEnd) ? try checkedEnd(request.untilTime) : nil
+    let until = try checkedEnd(request.untilTime)
     let isPermanent = try checkedPermanence(request.permanent, until: until)
     noteStop(isPermanent: isPermanent, &output)
     pauseSchedule(

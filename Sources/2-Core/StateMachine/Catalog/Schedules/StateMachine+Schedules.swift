@@ -15,7 +15,7 @@ extension StateMachine {
       .flatMap { schedules[$0].isSuspended ? nil : $0 }
     // A printed id usually contains capital letters, and then cannot be a name. In that case no
     // search by name is needed.
-    if let byID, Names.refuse(job: text, field, at: version) != nil { return byID }
+    if let byID, Names.refuse(job: text, field) != nil { return byID }
     if let slash = text.utf8.firstIndex(of: UInt8(ascii: "/")) {
       let owner = String(text[..<slash])
       let name = String(text[text.utf8.index(after: slash)...])

@@ -17,8 +17,7 @@ extension StateMachine {
       ),
       value: try sealedValue(of: given))
     try merge(given, into: &secret, mask: [])
-    if version.follows(.ownSecretsAreReserved), given.modules.isEmpty,
-      !ownUsers(ofSecret: given.name).isEmpty,
+    if given.modules.isEmpty, !ownUsers(ofSecret: given.name).isEmpty,
       jobs.order.allSatisfy({ jobVersion(of: $0, usingSecret: given.name) == nil })
     {
       secret.definition.noJobs = true
@@ -89,7 +88,7 @@ extension StateMachine {
     let isSet: KeyValuePairs = [
       "value": !given.value.isEmpty, "description": !given.description.isEmpty,
       "modules": !given.modules.isEmpty, "no_jobs": given.noJobs, "labels": !given.labels.isEmpty,
-      "admin_only": given.adminOnly && version.follows(.syncing),
+      "admin_only": given.adminOnly,
     ]
     for path in mask.isEmpty ? isSet.filter(\.value).map(\.key) : mask {
       switch path {
@@ -98,8 +97,7 @@ extension StateMachine {
       case "description": secret.definition.description = given.description
       case "modules": secret.definition.modules = given.modules
       case "no_jobs": secret.definition.noJobs = given.noJobs
-      case "admin_only" where version.follows(.syncing):
-        secret.definition.adminOnly = given.adminOnly
+      case "admin_only": secret.definition.adminOnly = given.adminOnly
       case "labels": secret.definition.labels = given.labels
       default: throw .notUpdatable(.secret, path: path)
       }

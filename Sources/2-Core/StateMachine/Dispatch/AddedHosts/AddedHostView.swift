@@ -102,7 +102,6 @@ extension Rendering {
   static func warnings(aboutKeeping host: String, without labels: [Label], _ machine: StateMachine)
     -> [String]
   {
-    guard machine.version.follows(.oneHostPerMachine) else { return [] }
     let lost = labels.isEmpty ? "" : " and the labels " + labels.map(\.key).joined(separator: ", ")
     return [
       "host '\(host)' has lost its connection\(lost), but stays, because it has a worker: to remove the "

@@ -9,9 +9,9 @@ struct HostReport {
   /// The type and the text of the key that the launcher has verified, if the launcher reports it.
   let hostKey: String?
 
-  init?(_ result: Bytes, at version: UInt32) {
+  init?(_ result: Bytes) {
     let words = result.split { " \"\n".utf8.contains($0) }
-    guard words.count == 2 || words.count > 2 && version.follows(.oneHostPerMachine),
+    guard words.count >= 2,
       let seconds = UInt32(String(decoding: words[1], as: UTF8.self))
     else { return nil }
     (bootID, uptime) = (Bytes(words[0]), .seconds(Int64(seconds)))

@@ -20,7 +20,7 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     try check(request)
     let hasWorker = hasOwnWorker(host: request.host)
-    if hasWorker, !version.follows(.oneHostPerMachine) {
+    if hasWorker, !version.follows(settled: .oneHostPerMachine) {
       throw .host(HostRefusal(.hasOwnWorker, request.host))
     }
     let old = hosts.added[request.host]
@@ -35,7 +35,7 @@ extension StateMachine {
       {
         throw .host(HostRefusal(.runInProgress, host.name, number: run.rawValue))
       }
-      if version.follows(.runsKeepLabels), let run = run(stranded: old, by: host) {
+      if version.follows(settled: .runsKeepLabels), let run = run(stranded: old, by: host) {
         throw .host(HostRefusal(.labelsInUse, host.name, number: run.rawValue))
       }
       if old.destination != host.destination {
@@ -100,7 +100,7 @@ extension StateMachine {
   }
 
   private func check(_ request: AddHostRequest) throws(Refusal) {
-    if let refusal = Names.refuse(job: request.host, "host", at: version) { throw refusal }
+    if let refusal = Names.refuse(job: request.host, "host") { throw refusal }
     try Bounds.check(labels: request.labels, "labels")
     let connection = request.connection.orEmpty
     guard !connection.launcher.isEmpty else { throw .required("connection.launcher") }
@@ -204,8 +204,8 @@ extension StateMachine {
   /// Tests an absent host for which work has arrived, because its next test may be 15 minutes away.
   @inline(never)
   mutating func testHost(for slot: Int32, _ output: inout ApplyOutput) {
-    guard version.follows(.workTestsHosts), case let kind = Admission.kind(of: slot, in: self),
-      !kind.isHostTest,
+    guard version.follows(settled: .workTestsHosts),
+      case let kind = Admission.kind(of: slot, in: self), !kind.isHostTest,
       var host = kind.requirements?.selectors.compactMap(\.onlyHost).last.flatMap({
         hosts.added[$0]
       }),
@@ -230,7 +230,7 @@ extension StateMachine {
       host.status.awaySince = last.outcome == .completed ? nil : host.status.awaySince ?? time
       (host.status.lastTest, host.status.error) = (time, last.error.prefix(bytes: 1_000))
     }
-    let report = last.outcome == .completed ? HostReport(result, at: version) : nil
+    let report = last.outcome == .completed ? HostReport(result) : nil
     if let key = report?.hostKey { host.status.hostKey = key }
     if last.outcome != .completed {
       let pause = TimeSpan.milliseconds((time - (host.status.awaySince ?? time)).milliseconds / 4)

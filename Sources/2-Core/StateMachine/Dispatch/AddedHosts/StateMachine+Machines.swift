@@ -13,12 +13,12 @@ extension StateMachine {
 
   /// Returns the labels that the workers of a host have in addition to their own.
   func labels(ofHost name: String) -> [Label] {
-    version.follows(.oneHostPerMachine) ? hosts.added[name]?.definition.labels ?? [] : []
+    version.follows(settled: .oneHostPerMachine) ? hosts.added[name]?.definition.labels ?? [] : []
   }
 
   /// Gives the current labels of an added host to its present and its departed workers.
   mutating func passLabels(ofHost name: String, _ output: inout ApplyOutput) {
-    guard version.follows(.oneHostPerMachine) else { return }
+    guard version.follows(settled: .oneHostPerMachine) else { return }
     let labels = labels(ofHost: name)
     sessions.set(hostLabels: labels, at: sessions(onHost: name), &output)
     flows.departed.set(hostLabels: labels, of: name, &output)
@@ -28,7 +28,7 @@ extension StateMachine {
   /// Returns the SSH account that a host keeps for the work that could run there before it got this
   /// worker. Without it, installing a worker would move that work to another account, often root.
   func keptAccount(on worker: SessionState, for kind: ReadyIndex.KindName) -> String? {
-    guard version.follows(.oneHostPerMachine), let host = hosts.added[worker.hostLabel],
+    guard version.follows(settled: .oneHostPerMachine), let host = hosts.added[worker.hostLabel],
       let joined = hosts[host.name]?.listing?.joined, host.status.added <= joined,
       let requirements = kind.requirements, requirements.selectsAddedHosts,
       requirements.gap(of: host.identity, at: version) == nil,
@@ -65,7 +65,7 @@ extension StateMachine {
 
   /// Returns the other names of a host's machine, which are those with the same SSH address.
   func aliases(of name: String) -> [String] {
-    guard version.follows(.oneHostPerMachine), !hosts.added.all.isEmpty,
+    guard version.follows(settled: .oneHostPerMachine), !hosts.added.all.isEmpty,
       let own = hosts.added[name].map(\.address) ?? SSHAddress(name: name)
     else { return [] }
     // An address that is the name of another entry leads where that entry does.

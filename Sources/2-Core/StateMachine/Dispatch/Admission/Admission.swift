@@ -277,9 +277,6 @@ extension SessionState {
     availability == .open || availability == .finishingRuns && kind.outlastsDrain
   }
 
-  /// Whether the worker accepts all queues and all handlers.
-  var acceptsAll: Bool { queues.isEmpty && handlers.isEmpty }
-
   /// Whether the worker accepts a handler from a queue. `*` matches every handler in a module's
   /// bundle. It does not match a handler without a module, which is a file on the worker's own
   /// disk.
@@ -291,9 +288,7 @@ extension SessionState {
   /// to it. Nor does the list of a worker that runs only launchers, which matches nothing.
   func runs(_ kind: ReadyIndex.KindName, from queue: String, at version: UInt32) -> Bool {
     if ignores(kind, at: version) { return false }
-    let isLoose =
-      kind.requirements?.isCommand == true
-      && (kind.module.isEmpty || runsOnlyLaunchers(at: version))
+    let isLoose = kind.requirements?.isCommand == true && (kind.module.isEmpty || runsOnlyLaunchers)
     return SessionState.runs(
       queues, isLoose ? [] : handlers, queue: queue, module: kind.module, handler: kind.handler)
   }

@@ -14,14 +14,11 @@ extension StateMachine {
     _ request: FreezeRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     var freeze = FreezeState(note: request.note, author: command.principal, start: time)
-    guard let scope = FreezeState.Scope(request.scope),
-      scope != .modules || version.follows(.partialFreezes)
+    guard let scope = FreezeState.Scope(request.scope)
     else { throw .unknownValue("scope", value: request.scope.rawValue) }
     freeze.scope = scope
-    if version.follows(.partialFreezes) {
-      guard let filter = try? scope.filter(request.filter) else { throw .badFilter("filter") }
-      if !filter.isEmpty { (freeze.filter, freeze.filterText) = (filter, request.filter) }
-    }
+    guard let filter = try? scope.filter(request.filter) else { throw .badFilter("filter") }
+    if !filter.isEmpty { (freeze.filter, freeze.filterText) = (filter, request.filter) }
     try Bounds.check(text: request.note, "note", StateMachine.maxFreezeNote)
     freeze.until = try checkedEnd(request.untilTime) ?? .distantFuture
     freeze.isPermanent = try checkedPermanence(request.permanent, until: request.untilTime)
@@ -71,7 +68,7 @@ extension StateMachine {
       throw .notFound(.freeze, name: request.freeze)
     }
     if freeze.ended == nil { end(&freeze, at: time, by: command.principal, &output) }
-    if request.makeUp, version.follows(.frozenRunsCanBeRun), freeze.stopsSchedules {
+    if request.makeUp, freeze.stopsSchedules {
       (freeze.makesUp, freeze.makeUpFrom) = (true, RecordID(1))
       freezes.put(freeze)
       output.put(Keys.key(.freeze, freeze.id), freeze.encoded())

@@ -27,7 +27,6 @@ extension StateMachine {
       let room = max(0, Int(schedules[position].catchUpLimit) - kept[known].times.count)
       kept[known].times += command.madeUp.prefix(room)
     }
-    guard version.follows(.frozenRunsCanBeRun) else { return }
     kept.removeAll { item in
       !covering.contains(item.freeze)
         && freezes[item.freeze].map { $0.ended != nil && !$0.makesUp } ?? true

@@ -59,7 +59,7 @@ extension StateMachine {
   /// Warns that live executions keep their keys, because apply cannot read their stored payloads. Call
   /// it before the change.
   func warnings(aboutKeysOf job: Int32, changingTo new: Job) -> [Warning] {
-    guard version.follows(.keyChangesWarn), jobs[job: job].live > 0 else { return [] }
+    guard jobs[job: job].live > 0 else { return [] }
     let old = jobs[version: jobs[job: job].current].definition.message
     func keySources(_ job: Job) -> [String?] {
       let (own, rate) = (job.concurrency.orEmpty, job.rate.orEmpty.keyPointer)
@@ -82,7 +82,7 @@ extension StateMachine {
 
   /// Returns a request's limit options, with the keys that the job extracts from the payload added.
   func limitOptions(_ given: LimitOptions?, job: Int32, payload: Bytes) -> LimitOptions? {
-    guard version.follows(.startLimits), let limits = jobs[job: job].limits else { return given }
+    guard let limits = jobs[job: job].limits else { return given }
     var options = given ?? LimitOptions()
     func key(at pointer: PayloadPointer?) -> String? { pointer.map { $0.label(in: payload) ?? "" } }
     if options.concurrencyKey == nil || options.fromPayload & 1 != 0 {

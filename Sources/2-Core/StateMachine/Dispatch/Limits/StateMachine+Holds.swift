@@ -74,10 +74,7 @@ extension StateMachine {
       execution: live.id, since: time, until: until)
     gates.buckets.change(gate.id, owner: gate.name, at: time, &output) { $0.hold = Boxed(active) }
     refresh(gate: gate.id)
-    guard access.isOn, version.follows(.teams), active.scope == .queue || active.scope == .pool
-    else {
-      return
-    }
+    guard access.isOn, active.scope == .queue || active.scope == .pool else { return }
     let subject = "hold \(active.scope == .pool ? "pool" : "queue")=\(gate.name) job=\(active.job)"
     entry.audit.add(
       AuditRecord(

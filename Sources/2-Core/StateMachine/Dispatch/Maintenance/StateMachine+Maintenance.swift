@@ -89,7 +89,7 @@ extension StateMachine {
     }
     set(nil, ofHost: name, &output)
     // The wait for the host does not count toward the alerts of the runs that can start now.
-    let own = version.follows(.drainsExcuseRuns) ? workers(onHost: name).filter(\.takesWork) : []
+    let own = workers(onHost: name).filter(\.takesWork)
     for job in jobs.order where !own.isEmpty && jobs[job: job].live > jobs[job: job].running {
       guard demands(ofJob: job).contains(where: { depends($0, on: own) }) else { continue }
       var watch = notificationState.watches[jobs[job: job].id]
@@ -121,7 +121,7 @@ extension StateMachine {
 
   /// Returns whether a job has too few hosts because an operator has drained a host or a worker.
   func waitsForDrain(_ job: Int32, in queue: Int32) -> Bool {
-    guard version.follows(.drainsExcuseRuns) else { return false }
+    guard version.follows(settled: .drainsExcuseRuns) else { return false }
     var drained = hosts.maintenance.all.map { workers(onHost: $0.host) }
     drained += sessions.sessions.filter(\.isDraining).map { [$0] }
     let needs = drained.isEmpty ? [] : demands(ofJob: job, queue: queue)

@@ -47,8 +47,7 @@ extension StateMachine {
         if !step.runsJob {
           add(stays ? rule : PlacementRule(nil, fixedTo: on), stays ? count : 1)
         } else if let inner = newestVersion(ofPart: step.jobName) {
-          let inherits =
-            target.isSpread || self.version.follows(.sixRules) && !choosesWorkers(inner)
+          let inherits = target.isSpread || !choosesWorkers(inner)
           let fleet = inherits ? try? PlacementRule(jobs[version: version].placement) : nil
           let within = stays ? rule?.requested ?? fleet : try? PlacementRule(on)
           parts.append((inner, jobs[version: inner].queue, within, stays ? count : 1))

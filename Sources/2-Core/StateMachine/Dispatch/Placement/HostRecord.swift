@@ -13,7 +13,7 @@ struct HostRecord: Hashable, Sendable {
     var heldJobs: [RecordID] = []
   }
 
-  /// A host's entry in the list of hosts, from machine version 10 on.
+  /// A host's entry in the list of hosts.
   struct Listing: Hashable, Sendable {
     var name: String
     var joined: Instant
@@ -41,7 +41,7 @@ struct HostRecord: Hashable, Sendable {
 
   func encoded() -> Bytes {
     var record = RecordWriter()
-    // Only machine version 11 has the lists of format 2.
+    // Only format 2 has these lists.
     let hasLists = !nextJobs.isEmpty || boots.contains { !$0.heldJobs.isEmpty }
     record.byte(hasLists ? 2 : 1)
     record.time(seen)

@@ -90,7 +90,7 @@ extension StateMachine {
     }
     host.softwareVersion = workers.last?.version ?? ""
     host.labels = workers.last?.allLabels ?? []
-    if version.follows(.oneHostPerMachine) { host.definition = hosts.added[entry.name]?.definition }
+    host.definition = hosts.added[entry.name]?.definition
     host.owners = access.teams.hosts[entry.name]
     host.definition?.owners = access.teams.hosts[entry.name]
     host.bootTime = workers.compactMap(\.capabilities.bootTime).last

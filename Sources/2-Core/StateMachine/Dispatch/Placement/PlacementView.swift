@@ -7,9 +7,7 @@ extension Rendering {
   static func unmet(_ kind: ReadyIndex.KindName, in machine: StateMachine) -> String? {
     if let problem = machine.boundaryProblem(of: kind) { return problem }
     if let problem = unselected(kind, in: machine) { return problem }
-    guard let requirements = kind.requirements, !requirements.isEmpty(at: machine.version),
-      machine.version.follows(.workerCapabilities)
-    else {
+    guard let requirements = kind.requirements, !requirements.isEmpty(at: machine.version) else {
       return nil
     }
     let queue = machine.queues[kind.queue].name
@@ -80,7 +78,7 @@ extension Rendering {
   static func unknownHosts(in kind: ReadyIndex.KindName, _ machine: StateMachine) -> [String] {
     let lists = kind.requirements?.selectors.map(\.namedHosts).filter { $0.count > 1 } ?? []
     let names = lists.joined().filter { !machine.knows(host: $0) }.map { "'\($0)'" }
-    guard !names.isEmpty, machine.version.follows(.wholeRuns) else { return [] }
+    guard !names.isEmpty else { return [] }
     let list = names.joined(separator: " or ")
     return ["no host is named \(list), so nothing runs there: see 'clusterctl host list'"]
   }
@@ -164,8 +162,7 @@ extension Rendering {
       machine.sessions.sessions.prefix(16).filter { $0.silentSince == nil }.map(\.hostLabel)
     ).union(added.prefix(6).map(\.name)).sorted()
     guard !machine.hasTeams else { return "; 'clusterctl host list' shows the hosts" }
-    let other = machine.version.follows(.oneHostPerMachine) ? " or 'clusterctl host add'" : ""
-    let join = "; to add a host, run 'clusterctl worker join-command'" + other
+    let join = "; to add a host, run 'clusterctl worker join-command' or 'clusterctl host add'"
     guard !names.isEmpty else { return join }
     let isCut = names.count > 5 || machine.sessions.sessions.count > 16
     return " (connected hosts: \(names.prefix(5).joined(separator: ", "))\(isCut ? " …" : ""))"

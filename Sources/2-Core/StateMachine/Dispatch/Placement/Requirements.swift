@@ -132,20 +132,21 @@ final class Requirements: Sendable, Hashable {
   var concernsHost: Bool { isCommand || !parts.rules.isEmpty }
 
   func gap(of session: borrowing SessionState, at version: UInt32) -> Gap? {
-    guard version.follows(.workerCapabilities) else { return nil }
     for selector in selectors where !selector.matches(session) { return .labels }
     if session.isStandIn, !isCommand { return .feature(.commands) }
     let features = session.capabilities.features
     for feature in parts.features where !features.hasBytes(of: feature.rawValue) {
-      if feature == .commands, parts.isLaunched, session.runsOnlyLaunchers(at: version) { continue }
-      if feature == .outputs, !version.follows(.wholeRuns) { continue }
+      if feature == .commands, parts.isLaunched, session.runsOnlyLaunchers { continue }
+      if feature == .outputs, !version.follows(settled: .wholeRuns) { continue }
       // Under earlier machine versions, the mark of a parameter is only an annotation.
-      if feature != .parameters || version.follows(.parameters) { return .feature(feature) }
+      if feature != .parameters || version.follows(settled: .parameters) {
+        return .feature(feature)
+      }
     }
     for name in parts.launchers where !features.hasBytes(of: LauncherName.feature(of: name)) {
       return .launcher(name)
     }
-    for name in parts.launchers where parts.hasBackground && version.follows(.launcherTraits) {
+    for name in parts.launchers where parts.hasBackground {
       let feature = LauncherName.feature(of: name, .background)
       if !features.hasBytes(of: feature) { return .background(launcher: name) }
     }

@@ -6,7 +6,7 @@ extension StateMachine {
   func selectionWarnings(ofJob job: Int32) -> [Warning] {
     let current = jobs[job: job].current
     let target = jobs[version: current].definition.policy.flow?.value.target ?? Target()
-    guard version.follows(.namedOmissions), !jobs[job: job].isDeleting,
+    guard !jobs[job: job].isDeleting,
       target.mode == .all
         || !hosts.added.all.isEmpty
           && jobs[version: current].requirements?.isEmpty(at: version) == false
@@ -85,7 +85,6 @@ extension StateMachine {
 
   /// An exclusion of a renamed or misspelt group would silently exclude nothing.
   func groupWarnings(_ kinds: [ReadyIndex.KindName]) -> [Warning] {
-    guard version.follows(.namedOmissions) else { return [] }
     let keys = kinds.flatMap { $0.requirements?.selectors.flatMap(\.keys) ?? [] }
     return Set(keys.filter { $0.hasPrefix("group.") }).sorted().filter { !anyHostHas(label: $0) }
       .map {

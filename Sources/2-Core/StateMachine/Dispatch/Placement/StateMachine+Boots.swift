@@ -59,9 +59,8 @@ extension StateMachine {
 
   /// The command of a connection test. Its result is a `HostReport`.
   var bootProbe: String {
-    let key = version.follows(.oneHostPerMachine) ? " $\(AddedHost.hostKeyVariable)" : ""
-    return "(read b </proc/sys/kernel/random/boot_id && read u </proc/uptime"
-      + #" && echo "\"$b ${u%%.*}\#(key)\"" >&3) || true"#
+    "(read b </proc/sys/kernel/random/boot_id && read u </proc/uptime"
+      + #" && echo "\"$b ${u%%.*} $\#(AddedHost.hostKeyVariable)\"" >&3) || true"#
   }
 
   /// Starts an added host's boot jobs, and returns when to look for its next boot, if any job needs that.

@@ -10,10 +10,7 @@ extension SessionState {
 
   var isLeaving: Bool { capabilities.features.hasBytes(of: WorkerFeature.leaving) }
 
-  func runsOnlyLaunchers(at version: UInt32) -> Bool {
-    version.follows(.launcherWorkers)
-      && capabilities.features.hasBytes(of: WorkerFeature.launchersOnly)
-  }
+  var runsOnlyLaunchers: Bool { capabilities.features.hasBytes(of: WorkerFeature.launchersOnly) }
 
   /// Whether a user chose the host's name explicitly, as `worker join-command` does.
   var hasNamedHost: Bool { !labels.value(of: SessionState.hostKey).isEmpty }
@@ -36,7 +33,7 @@ extension StateMachine {
   /// listed.
   func listing(with session: SessionState) -> HostRecord.Listing? {
     var listing = hosts[session.hostLabel]?.listing
-    guard version.follows(.listedHosts), session.keepsHostListed else { return listing }
+    guard version.follows(settled: .listedHosts), session.keepsHostListed else { return listing }
     // A listing replaces the host's connection, which one team's worker must not take from the others.
     guard
       hosts.added[session.hostLabel] == nil || listing != nil
@@ -45,7 +42,7 @@ extension StateMachine {
     // A session that is still being opened has no opening time yet.
     let joined = session.opened == .epoch ? time : session.opened
     listing = listing ?? HostRecord.Listing(name: session.hostLabel, joined: joined)
-    let isAdded = version.follows(.oneHostPerMachine) && hosts.added[session.hostLabel] != nil
+    let isAdded = hosts.added[session.hostLabel] != nil
     if session.hasNamedHost || isAdded { listing?.isPermanent = true }
     listing?.expires = nil
     return listing
@@ -55,11 +52,10 @@ extension StateMachine {
   mutating func noteDeparture(
     of session: SessionState, isLost: Bool, _ output: inout ApplyOutput
   ) {
-    guard version.follows(.departedHosts) else { return }
     let others = sessions(onHost: session.hostLabel)
     // A worker that was killed often reconnects before its old session is declared lost.
     let isBack = others.contains { sessions[$0].id > session.id && sessions[$0].replaces(session) }
-    let isForgotten = session.isEphemeral && version.follows(.disposableWorkers)
+    let isForgotten = session.isEphemeral && version.follows(settled: .disposableWorkers)
     if !isBack, !isForgotten { flows.departed.add(session, at: time, &output) }
 
     guard var listing = listing(with: session) else { return }

@@ -14,7 +14,7 @@ extension StateMachine {
   /// Gives the job's older versions the placement of `definition`, and returns the versions that
   /// changed. Call it before `definition` becomes the newest one.
   mutating func moveVersions(of job: Int32, to definition: JobDefinition) -> [Int32] {
-    guard version.follows(.waitingWorkMoves), jobs[job: job].live > 0 else { return [] }
+    guard version.follows(settled: .waitingWorkMoves), jobs[job: job].live > 0 else { return [] }
     let placement = definition.message.placement.orEmpty
     guard !placement.hasSameBytes(as: jobs[version: jobs[job: job].current].placement) else {
       return []
@@ -39,11 +39,7 @@ extension Rendering {
     let old = machine.jobs[version: machine.jobs[job: job].current].placement.required
     let required = new.placement?.required ?? ""
     let (live, running) = (machine.jobs[job: job].live, machine.jobs[job: job].running)
-    guard machine.version.follows(.waitingWorkMoves), live > 0,
-      !old.utf8.elementsEqual(required.utf8)
-    else {
-      return []
-    }
+    guard live > 0, !old.utf8.elementsEqual(required.utf8) else { return [] }
     let target = required.isEmpty ? "any worker" : "'\(required)'"
     func runs(_ count: Int, _ singular: String, _ plural: String) -> String {
       count == 1 ? "1 waiting run \(singular)" : "\(count) waiting runs \(plural)"

@@ -7,7 +7,7 @@ extension StateMachine {
   func omittedHosts(_ search: HostSearch, _ target: Target, besides members: [FlowMember])
     -> [OmittedHosts]
   {
-    guard version.follows(.namedOmissions), target.mode == .all else { return [] }
+    guard version.follows(settled: .namedOmissions), target.mode == .all else { return [] }
     let kind = jobs.kindName(search.version, search.queue, search.placement)
     var reasons: [Bytes: OmittedHosts.Reason] = [:]
     func matches(_ worker: SessionState) -> Bool {
@@ -16,7 +16,7 @@ extension StateMachine {
     }
     // The process of a library is not a machine that a run could be expected to reach.
     let present = sessions.candidates(for: kind.requirements).map { sessions[$0] }.filter {
-      !$0.capabilities.bootId.isEmpty && !$0.runsOnlyLaunchers(at: version) && !$0.isLeaving
+      !$0.capabilities.bootId.isEmpty && !$0.runsOnlyLaunchers && !$0.isLeaving
     }
     let departed = flows.departed.sessions(leftAfter: .epoch).filter {
       hosts[$0.hostLabel]?.listing != nil

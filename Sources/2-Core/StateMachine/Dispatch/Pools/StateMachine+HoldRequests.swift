@@ -43,7 +43,7 @@ extension StateMachine {
     case .pool: return scope(pool: hold.name)
     case .queue:
       // The caller may see the hold through one of its jobs, so "not found" would be misleading.
-      (item.target, item.isLookedUp) = (AccessTarget(queue: hold.queue), !version.follows(.teams))
+      (item.target, item.isLookedUp) = (AccessTarget(queue: hold.queue), false)
     default: item.target = target(ofJob: hold.job)
     }
     return CommandScope(
@@ -61,11 +61,10 @@ extension StateMachine {
       id: hold.id, scope: hold.scope, name: hold.name, startTime: hold.since, untilTime: hold.until)
     guard visibility.shows(job: jobs.slot(named: hold.job).map { jobs[job: $0].id } ?? .none) else {
       func stopsVisibleJob() -> Bool {
-        version.follows(.teams)
-          && jobs.order.contains {
-            jobs[version: jobs[job: $0].current].definition.queue == hold.queue
-              && visibility.shows(job: jobs[job: $0].id)
-          }
+        jobs.order.contains {
+          jobs[version: jobs[job: $0].current].definition.queue == hold.queue
+            && visibility.shows(job: jobs[job: $0].id)
+        }
       }
       let isShown =
         hold.scope == .pool

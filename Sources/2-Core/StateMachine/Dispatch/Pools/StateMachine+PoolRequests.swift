@@ -23,7 +23,7 @@ extension StateMachine {
   }
 
   func checkClaims(_ claims: [PoolClaim], _ field: String) throws(Refusal) {
-    guard !claims.isEmpty, version.follows(.startLimits) else { return }
+    guard !claims.isEmpty else { return }
     try LimitCheck.claims(claims, field)
     for claim in claims {
       guard let units = units(ofPool: claim.pool) else {

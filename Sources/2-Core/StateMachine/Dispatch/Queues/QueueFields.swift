@@ -8,19 +8,19 @@ extension FieldTable<Queue> {
     DefinitionField("labels", \.labels),
     DefinitionField("concurrency", \.concurrency),
     DefinitionField("depth_limit", \.depthLimit),
-    DefinitionField("rate", \.rate, since: .v9, check: LimitCheck.rate),
-    DefinitionField("rate.permits", \.rate.orEmpty.permits, since: .v9),
-    DefinitionField("rate.period", \.rate.orEmpty.period, since: .v9),
-    DefinitionField("rate.burst", \.rate.orEmpty.burst, since: .v9),
+    DefinitionField("rate", \.rate, check: LimitCheck.rate),
+    DefinitionField("rate.permits", \.rate.orEmpty.permits),
+    DefinitionField("rate.period", \.rate.orEmpty.period),
+    DefinitionField("rate.burst", \.rate.orEmpty.burst),
     DefinitionField(
-      "rate.key_pointer", \.rate.orEmpty.keyPointer, since: .v9,
+      "rate.key_pointer", \.rate.orEmpty.keyPointer,
       check: { pointer, field throws(Refusal) in
         if !pointer.isEmpty { throw .meaningless(field) }
       }),
-    DefinitionField("weights", \.weights, since: .v9, check: LimitCheck.weights),
-    DefinitionField("concurrency_per_key", \.concurrencyPerKey, since: .v9),
-    DefinitionField("depth_limit_per_key", \.depthLimitPerKey, since: .v9),
-    DefinitionField("windows", \.windows, since: .v9, check: WindowCheck.check),
+    DefinitionField("weights", \.weights, check: LimitCheck.weights),
+    DefinitionField("concurrency_per_key", \.concurrencyPerKey),
+    DefinitionField("depth_limit_per_key", \.depthLimitPerKey),
+    DefinitionField("windows", \.windows, check: WindowCheck.check),
   ])
 }
 
@@ -33,10 +33,10 @@ extension QueueState {
     return queue
   }
 
-  mutating func take(_ settings: Queue, at version: UInt32) {
+  mutating func take(_ settings: Queue) {
     (description, labels) = (settings.description, settings.labels)
     (concurrency, depth) = (settings.concurrency, settings.depthLimit)
-    if version.follows(.startLimits) { limits = settings }
+    limits = settings
   }
 
   /// The settings that the queue's record stores as an encoded `Queue` message.

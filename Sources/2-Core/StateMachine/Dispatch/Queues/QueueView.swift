@@ -34,7 +34,7 @@ extension StateMachine {
     -> QueryStep
   {
     let page = try Page(
-      of: listName("queues"), request.pageSize, request.pageToken, request.filter, request.orderBy,
+      of: "queues", request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: ["name", .init("paused", .flag), "labels."])
     // Sorted by name, because the order of creation is not stored.
     let slots = queues.sortedSlots().filter { visibility.shows(queue: queues[$0].name) }

@@ -56,7 +56,7 @@ extension StateMachine {
     if request.validateOnly { return answer(output) { message.encoded() } }
     let slot = try findOrCreateQueue(message.name, &output)
     var queue = queues[slot]
-    queue.take(merged, at: version)
+    queue.take(merged)
     // Compare the encoded bytes, because Swift treats some strings as equal although their bytes
     // differ.
     let changesLimits = queue.limits.encoded() != queues[slot].limits.encoded()
@@ -72,7 +72,7 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     try Bounds.check(text: request.note, "note")
     var until = Instant.epoch
-    if version.follows(.pausesCanEnd), let end = request.untilTime {
+    if let end = request.untilTime {
       let latest = time + StateMachine.maxQueuePause
       guard time < end, end <= latest else {
         throw .timeOutOfRange("until_time", after: time, latest: latest)
@@ -123,11 +123,9 @@ extension StateMachine {
   private mutating func resume(queue slot: Int32, principal: String, _ output: inout ApplyOutput) {
     var queue = queues[slot]
     (queue.isPaused, queue.isPausePermanent) = (false, false)
-    if version.follows(.watchdog) {
-      let end = queue.pausedUntil == .epoch ? time : min(time, queue.pausedUntil)
-      queue.endedPauses.append(min(queue.pausedSince, end)..<end)
-      if queue.endedPauses.count > StateMachine.maxEndedPauses { queue.endedPauses.removeFirst() }
-    }
+    let end = queue.pausedUntil == .epoch ? time : min(time, queue.pausedUntil)
+    queue.endedPauses.append(min(queue.pausedSince, end)..<end)
+    if queue.endedPauses.count > StateMachine.maxEndedPauses { queue.endedPauses.removeFirst() }
     (queue.note, queue.author) = ("", "")
     (queue.pausedSince, queue.pausedUntil) = (.epoch, .epoch)
     put(queue, slot, "queue.resumed", principal, &output)

@@ -1,8 +1,7 @@
 public import Messages
 public import Units
 
-/// The deadline and note that an operator gave when draining a worker. Stored from machine version
-/// 9 on.
+/// The deadline and note that an operator gave when draining a worker.
 public struct DrainOrder: Hashable, Sendable {
   /// When the attempts that are still running are interrupted.
   public internal(set) var deadline: Instant?
@@ -26,8 +25,7 @@ public struct DrainOrder: Hashable, Sendable {
   }
 }
 
-/// The handlers for which a session's worker reported a version or a bundle. Stored from machine
-/// version 9 on.
+/// The handlers for which a session's worker reported a version or a bundle.
 struct HandlerBuilds: Hashable, Sendable {
   private var handlers: [HandlerName] = []
 
@@ -95,9 +93,8 @@ extension StateMachine {
     guard let index = sessions.index(of: executions[slot].session),
       executions[slot].placement != nil
         || jobs[version: executions[slot].version].requirements?.concernsHost == true
-        || version.follows(.listedHosts) && !sessions[index].capabilities.bootId.isEmpty
-        || version.follows(.hostsOfAllAttempts)
-          && (!sessions[index].host.isEmpty || sessions[index].hasNamedHost)
+        || !sessions[index].capabilities.bootId.isEmpty
+        || !sessions[index].host.isEmpty || sessions[index].hasNamedHost
     else { return "" }
     return executions[slot].addedHost.isEmpty
       ? sessions[index].hostLabel : executions[slot].addedHost

@@ -15,7 +15,7 @@ public struct SessionState: Sendable, Hashable {
   var availability = HostAvailability.open
   public internal(set) var drain = DrainOrder()
   /// When the leader stopped waiting for the session's worker. Such a session is only kept for
-  /// attempts with `without_contact`. Set from machine version 10 on.
+  /// attempts with `without_contact`.
   public internal(set) var silentSince: Instant?
   var builds = HandlerBuilds()
   /// The queues that the worker serves; empty means all queues.
@@ -25,7 +25,7 @@ public struct SessionState: Sendable, Hashable {
   /// module. An empty list allows any handler.
   public internal(set) var handlers: [String] = []
   public internal(set) var labels: [Label] = []
-  /// The labels with which the worker's host was added. Stored from machine version 12 on.
+  /// The labels with which the worker's host was added.
   var hostLabels: [Label] = []
   /// The kinds of isolation that the worker's host enforces.
   public internal(set) var isolation: [String] = []
@@ -41,17 +41,6 @@ public struct SessionState: Sendable, Hashable {
   /// The executions that the session holds, in grant order. The list is rebuilt from the executions
   /// at load time.
   public internal(set) var leases: [RecordID] = []
-
-  /// Whether machine versions 1 and 2 accept a grant to this session. Their leaders are stricter,
-  /// and only propose grants that `runs` allows.
-  func accepts(queue: String, module: String, handler: String) -> Bool {
-    guard queues.isEmpty || queues.contains(queue) else { return false }
-    guard !handlers.isEmpty else { return true }
-    return handlers.contains { named in
-      named == "*" || named == handler && module.isEmpty || named == "\(module)/\(handler)"
-        || named == "\(module)/*"
-    }
-  }
 
   func encoded() -> Bytes {
     var record = RecordWriter()

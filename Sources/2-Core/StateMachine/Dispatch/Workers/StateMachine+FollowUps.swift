@@ -15,9 +15,6 @@ extension StateMachine {
       (rest.job, rest.payload, rest.contentType, rest.dedupKey) = ("", [], "", "")
       guard rest != EnqueueRequest() else { return followUp }
       let path = "complete.enqueues[\(index)]"
-      guard version.follows(.followUpsAreRequests) else {
-        throw .unsupportedHere(path, instead: ["job", "payload", "content_type", "dedup_key"])
-      }
       // A follow-up's cause is always the completed execution, so that the limits of its chain
       // apply to the executions that handlers start.
       if !request.causation.isEmpty { throw .meaningless("\(path).causation") }
@@ -48,9 +45,7 @@ extension StateMachine {
       }
       (new.cause, new.root, new.chain) = (execution.id, execution.root, execution.chain)
       new.otherRequesters = execution.options.requesters
-      new.inherited = execution.scheduledTime(at: version).map {
-        ExecutionCause(following: $0, at: time)
-      }
+      new.inherited = execution.scheduledTime.map { ExecutionCause(following: $0, at: time) }
       let decision = deduplicate(&new)
       // The completing execution releases its own deduplication key, so a follow-up may take it.
       let isFreed = decision.other == execution.id
@@ -58,7 +53,6 @@ extension StateMachine {
       if decision.creates || isFreed { created.append(new) }
       planned.append(new)
     }
-    guard version.follows(.followUpsAreRequests) else { return planned }
     if access.isOn { try checkEffects(of: planned, followUps, after: execution) }
     try checkLimits(queues: followUps.map(\.queue))
     try executions.placements.checkRoom(for: created.compactMap(\.placement))

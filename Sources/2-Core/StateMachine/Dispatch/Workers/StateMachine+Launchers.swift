@@ -12,7 +12,6 @@ struct StopFailure: Hashable, Sendable {
 /// stopped. Such an attempt ends only when a worker reports its end, its launcher's own time limit
 /// passes, or an operator abandons it.
 extension StateMachine {
-  /// Always false before machine version 10, which added launchers.
   func usesLauncher(_ slot: Int32) -> Bool {
     // A connection test leaves nothing to stop.
     if !executions[slot].addedHost.isEmpty { return !isHostTest(slot) }
@@ -35,7 +34,7 @@ extension StateMachine {
 
   @inline(never)
   mutating func recordLaunch(_ slot: Int32, on index: Int) {
-    guard version.follows(.launcherTraits), usesLauncher(slot) else { return }
+    guard version.follows(settled: .launcherTraits), usesLauncher(slot) else { return }
     let job = process(of: slot, version: executions[slot].version)
     var generator = entry.generator()
     let halves = [generator.next(), generator.next() ^ (time - .epoch).microseconds.magnitude]
@@ -68,7 +67,7 @@ extension StateMachine {
     else { return false }
     if outcome == .failed || outcome == .snoozed { return true }
     // As a timeout, a lost attempt could be retried although its job must not start twice.
-    return version.follows(.launcherTraits) && (outcome == .lost || outcome == .memory)
+    return version.follows(settled: .launcherTraits) && (outcome == .lost || outcome == .memory)
       && !isOutOfTime(slot, at: time)
   }
 
@@ -96,7 +95,7 @@ extension StateMachine {
       executions[slot].launch?.launcher, rules(of: slot).policy.finalExitCodes
     )
     if launcher == "ssh" { return codes.contains(255) }
-    return version.follows(.outsideInterruptions) && codes.contains(attempt.exitCode)
+    return version.follows(settled: .outsideInterruptions) && codes.contains(attempt.exitCode)
       && (launcher == "http" || attempt.details.reason == LauncherName.interrupted)
   }
 

@@ -133,8 +133,7 @@ extension StateMachine {
     grant.masking = settings.masking(with: jobs[version: version].definition.policy.masking)
     grant.withoutContact = jobs[version: version].definition.policy.withoutContact ?? .zero
     grant.maxOverrun = maxOverrun(of: slot)
-    grant.awaitsWork =
-      jobs[version: version].definition.policy.awaitsWork && self.version.follows(.overruns)
+    grant.awaitsWork = jobs[version: version].definition.policy.awaitsWork
     if grant.attempt > 1 {
       grant.uncounted = UInt16(clamping: grant.attempt - 1 - Int(executions[slot].used))
     }
@@ -173,9 +172,9 @@ extension StateMachine {
     if let account, job.user.isEmpty { job.user = account }
     // A delayed reboot, as in `(sleep 5; reboot) &`, must not be killed as a leftover process.
     if reboots, !job.keepBackground { job.waitForBackground = true }
-    // A worker of release 0.3.0 does not set the variable itself. `Lease.host` overrides this value.
+    // Not every worker sets the variable itself. `Lease.host` overrides this value.
     job.environment.append(Label(Lease.hostVariable, remote ?? hostLabel(of: slot)))
-    if job.launcher == "ssh", version.follows(.oneHostPerMachine),
+    if job.launcher == "ssh",
       case let key = isHostTest(slot) ? "?" : executions[slot].launch?.hostKey ?? "", !key.isEmpty
     {
       job.environment.append(Label(AddedHost.hostKeyVariable, key))
@@ -204,11 +203,12 @@ extension StateMachine {
     let before = executions[slot]
     output.leaderEffects.append(
       .leaseEnded(session: before.session, execution: before.id, token: before.token))
-    let countsDrops = version.follows(.rejectedReports)
+    let countsDrops = version.follows(settled: .rejectedReports)
     let lost = record(of: slot, .lost, fault: countsDrops ? .leaseDropped : nil)
     if before.cancelling != nil {
       endCancelled(slot, record(of: slot, .cancelled), &output)
-    } else if version.follows(.loggedAttemptsCount), before.logged > 0 || before.wasDropped {
+    } else if version.follows(settled: .loggedAttemptsCount), before.logged > 0 || before.wasDropped
+    {
       // If the attempt's number were reused, the next attempt would overwrite its log.
       endLost(slot, lost, waits: false, &output)
     } else if !failIfNotRepeatable(slot, lost, &output) {

@@ -13,8 +13,8 @@ extension StateMachine {
       kind: header.kind == .complete ? .completion : isFinal ? .finalFailure : .failure,
       reason: failure.reason.rawValue, message: failure.message.prefix(bytes: 2_000).withoutNUL)
     // A failure that only has to wait may be a hand-back, which must not use up a retry.
-    guard version.follows(.rejectedReports), failure.code != .unavailable,
-      rejection.kind != .failure || failure.retryAfter == nil, header.session != .none,
+    guard failure.code != .unavailable, rejection.kind != .failure || failure.retryAfter == nil,
+      header.session != .none,
       !access.isOn || standing(of: header.principal, in: header.session) != .foreign,
       let id = RecordID(text: report.text(1)), let slot = lease(id, token, header.session),
       isNew(rejection, at: slot)

@@ -40,7 +40,7 @@ extension StateMachine {
     report.execution = lease.execution
     report.token = lease.token
     report.result = message.result
-    if version.follows(.successExitCodes) { report.exitCode = message.exitCode }
+    report.exitCode = message.exitCode
     var outputs: StepOutputs?
     if let details = message.report {
       report.details = AttemptDetails(details)
@@ -92,10 +92,7 @@ extension StateMachine {
     var report = FailureReport()
     report.execution = lease.execution
     report.token = lease.token
-    report.error =
-      version.follows(.errorsAreCutByBytes)
-      ? message.error.prefix(bytes: FailureReport.maxErrorBytes)
-      : FailureReport.truncate(message.error)
+    report.error = message.error.prefix(bytes: FailureReport.maxErrorBytes)
     report.details = AttemptDetails(message.report, signal: message.signal, reason: message.reason)
     // Without an exit code, a signal is reported as 128 plus its number, as in shells.
     report.exitCode =
@@ -121,7 +118,6 @@ extension StateMachine {
       report.outcome = .snoozed
       report.retryAfter = try Bounds.check(span: duration, "fail.snooze", maximum)
     case .hold:
-      guard version.follows(.holds) else { throw .meaningless("fail.hold") }
       // Treat it as a snooze. The hold blocks this execution too, so it can start as soon as the
       // hold is released.
       report.outcome = .snoozed
@@ -195,18 +191,18 @@ extension StateMachine {
       throw .outOfRange("progress.percent", value: Int64(report.percent), minimum: 0, maximum: 100)
     }
     try Bounds.check(text: report.message, "progress.message", ReportRules.maxProgressMessageBytes)
-    let stopError = version.follows(.launchers) ? report.stopError : ""
-    try Bounds.check(text: stopError, "progress.stop_error", ReportRules.maxProgressMessageBytes)
+    try Bounds.check(
+      text: report.stopError, "progress.stop_error", ReportRules.maxProgressMessageBytes)
     let session = try sessionID(command, request.session)
     let cancelling =
-      stopError.isEmpty
+      report.stopError.isEmpty
       ? reportProgress(
         lease, percent: UInt8(report.percent), message: report.message, session: session, &output)
-      : reportStopFailure(lease, error: stopError, session: session, &output)
+      : reportStopFailure(lease, error: report.stopError, session: session, &output)
     guard let cancelling else {
       // Late progress of a cancelled attempt succeeds. A late stop error is refused like a late
       // extension, because its worker keeps trying until it learns that the lease has ended.
-      let kind: CommandKind = stopError.isEmpty ? command.kind : .extendLease
+      let kind: CommandKind = report.stopError.isEmpty ? command.kind : .extendLease
       return .deferred(.ended(execution: lease.execution, token: lease.token, kind: kind))
     }
     return answer(output) { ReportProgressResponse(cancelling: cancelling).encoded() }

@@ -52,8 +52,8 @@ extension StateMachine {
     try checkEmitted(report.events, by: execution, in: session)
     var created: [RecordID] = []
     let origin = EventOrigin(
-      of: execution, source: defaultSource(jobs[job: execution.job].name, kind: "job"), at: version)
-    if version.follows(.rejectedReports) { entry.completing = slot }
+      of: execution, source: defaultSource(jobs[job: execution.job].name, kind: "job"))
+    if version.follows(settled: .rejectedReports) { entry.completing = slot }
     defer { entry.completing = nil }
     if !report.events.isEmpty || !report.followUps.isEmpty,
       let refusal = refuse(events: report.events, followUps: report.followUps, from: origin)
@@ -116,7 +116,7 @@ extension StateMachine {
     attempt.result = report.result
     let isUnreachable =
       report.exitCode == LauncherName.unreachableStatus && report.details.reason == "NOT_STARTED"
-      && version.follows(.launcherTraits)
+      && version.follows(settled: .launcherTraits)
     // That status is the launcher's, so the job's final exit codes do not apply to it.
     if isUnreachable { attempt.exitCode = 0 }
     if !hosts.added.all.isEmpty, ["NOT_STARTED", "DISCONNECTED"].contains(report.details.reason) {
@@ -133,7 +133,7 @@ extension StateMachine {
     // Workers of release 0.4.0 omit `final` after a rejection, and for a result above their own limit.
     let isFinal =
       report.isFinal || executions[slot].rejection?.kind == .finalFailure
-      || version.follows(.rejectedReports) && report.details.reason == "RESULT_TOO_LARGE"
+      || version.follows(settled: .rejectedReports) && report.details.reason == "RESULT_TOO_LARGE"
     switch report.outcome {
     case .interrupted: endInterrupted(slot, attempt, &output)
     case .failed where isUnreachable && !isFinal && mayWaitForHost(slot):
@@ -145,7 +145,10 @@ extension StateMachine {
       executions[slot].snoozes += 1
       executions[slot].isSuspect = false
       output.insert(Keys.attempt(report.execution, attempt.number), attempt.encoded())
-      let pause = max(ReportRules.minSnooze, report.retryAfter ?? .zero)
+      var pause = max(ReportRules.minSnooze, report.retryAfter ?? .zero)
+      if !version.follows(settled: .minimumSnooze) {
+        pause = max(.zero, report.retryAfter ?? pause)
+      }
       returnToQueue(slot, notBefore: time + pause, &output)
     case .lost
     where executions[slot].launch != nil
@@ -153,7 +156,7 @@ extension StateMachine {
       endWithUnknownOutcome(slot, attempt, retryAfter: report.retryAfter, isFinal: isFinal, &output)
     case .lost
     where executions[slot].launch != nil && report.details.reason == LauncherName.interrupted
-      && version.follows(.outsideInterruptions):
+      && version.follows(settled: .outsideInterruptions):
       endInterruptedLaunch(slot, attempt, &output)
     case .lost where report.details.reason == LauncherName.stopConfirmed && hasCommandEnded(slot):
       endWithUnknownOutcome(slot, attempt, &output)

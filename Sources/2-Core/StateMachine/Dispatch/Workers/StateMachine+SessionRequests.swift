@@ -32,11 +32,11 @@ extension StateMachine {
     session.queues = hello.queues
     session.labels = hello.labels
     session.isolation = hello.isolation
-    if version.follows(.workerCapabilities), let capabilities = hello.capabilities {
+    if let capabilities = hello.capabilities {
       try capabilities.check("hello.capabilities")
       session.capabilities = capabilities
     }
-    if version.follows(.attemptDetails) { session.builds = HandlerBuilds(hello.handlers) }
+    session.builds = HandlerBuilds(hello.handlers)
     session.host = hello.host
     session.process = hello.process
     guard !hello.handlers.isEmpty || hello.anyHandler else {
@@ -79,7 +79,9 @@ extension StateMachine {
     let boot = try planBoot(of: session)
     sessions.set(capabilities, at: index)
     output.put(Keys.key(.session, session.id), session.encoded())
-    if version.follows(.disposableWorkers), session.isLeaving, session.availability == .open {
+    if version.follows(settled: .disposableWorkers), session.isLeaving,
+      session.availability == .open
+    {
       for run in unfinishedRuns(on: session.hostLabel) { exemptFromDrain(run, &output) }
       sessions.set(.finishingRuns, at: [index], &output)
     }
@@ -91,7 +93,7 @@ extension StateMachine {
   mutating func closeSession(
     _ request: CloseSessionRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    let crash = version.follows(.crashReports) ? request.crash : nil
+    let crash = request.crash
     if let evidence = crash?.evidence, evidence != .processesGone, evidence != .rebooted {
       throw .required("crash.evidence")
     }
@@ -100,11 +102,9 @@ extension StateMachine {
       if let crash {
         closeCrashedSession(at: index, crash, reason: request.reason, &output)
       } else {
-        let isGoodbye =
-          version.follows(.unreceivedPolls)
-          || version.follows(.unreceivedLeases) && command.item.session != .none
+        let isGoodbye = version.follows(settled: .unreceivedPolls) || command.item.session != .none
         closeSession(
-          at: index, reason: version.follows(.workerNotes) ? request.reason : "",
+          at: index, reason: request.reason,
           lastGrant: isGoodbye && request.lastGrant > 0 ? request.lastGrant : .max, &output)
       }
     }

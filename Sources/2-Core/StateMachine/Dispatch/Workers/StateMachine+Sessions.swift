@@ -121,13 +121,9 @@ extension StateMachine {
   /// request only changes the fields that it sets.
   mutating func drain(at index: Int, _ order: DrainOrder, undo: Bool, _ output: inout ApplyOutput) {
     let before = sessions[index].drain
-    var (deadline, note) = (order.deadline, "")
-    if version.follows(.workerNotes) {
-      (deadline, note) = (deadline ?? before.deadline, order.note)
-      sessions[index].drain =
-        undo
-        ? DrainOrder() : DrainOrder(deadline: deadline, note: note.isEmpty ? before.note : note)
-    }
+    let (deadline, note) = (order.deadline ?? before.deadline, order.note)
+    sessions[index].drain =
+      undo ? DrainOrder() : DrainOrder(deadline: deadline, note: note.isEmpty ? before.note : note)
     guard sessions[index].isDraining == undo || sessions[index].drain != before else { return }
     sessions[index].isDraining = !undo
     if !hosts.added.all.isEmpty { sessions.placementsChanged() }

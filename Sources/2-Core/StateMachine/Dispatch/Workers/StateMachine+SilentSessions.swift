@@ -9,7 +9,7 @@ extension StateMachine {
   }
 
   mutating func markSilent(at index: Int, _ output: inout ApplyOutput) {
-    guard version.follows(.silentSessions), sessions[index].silentSince == nil else { return }
+    guard sessions[index].silentSince == nil else { return }
     sessions[index].silentSince = time
     if !hosts.added.all.isEmpty { sessions.placementsChanged() }
     output.put(Keys.key(.session, sessions[index].id), sessions[index].encoded())

@@ -46,14 +46,3 @@ struct FailureResult: Sendable, Hashable {
   var bytes: Bytes
   var contentType: String
 }
-
-extension FailureReport {
-  /// Truncates an error that is too long at a character boundary. Only machine version 3 uses this,
-  /// because the result depends on the toolchain's Unicode tables.
-  static func truncate(_ text: String) -> String {
-    guard text.utf8.count > maxErrorBytes else { return text }
-    var end = text.utf8.index(text.utf8.startIndex, offsetBy: maxErrorBytes)
-    while end.samePosition(in: text) == nil { end = text.utf8.index(before: end) }
-    return String(text[..<end])
-  }
-}

@@ -112,7 +112,7 @@ extension StateMachine {
   {
     let shown = sessions.sessions.indices.filter { shows(sessions[$0], to: visibility) }
     let page = try Page(
-      of: listName("workers"), request.pageSize, request.pageToken, request.filter, request.orderBy,
+      of: "workers", request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: ["name", .init("draining", .flag), .init("create_time", .time), "labels."])
     let selected = page.select(
       shown, key: { self.sessions[$0].id.rawValue },

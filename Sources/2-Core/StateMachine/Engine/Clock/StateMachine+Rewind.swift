@@ -10,7 +10,6 @@ extension StateMachine {
   mutating func confirmTime(_ command: ConfirmTimeCommand, _ output: inout ApplyOutput)
     -> CommandOutcome
   {
-    guard version.follows(.timeCanBeSetBack) else { return .success([]) }
     clock.confirmed = index
     if command.time > .epoch, command.time < time {
       let rewind = Rewind(from: time, to: command.time, index: index, nextEvent: events.next)

@@ -74,8 +74,8 @@ public struct MachineSettings: Hashable, Sendable {
   /// The settings that a new cluster gets at this machine version, and that a reset restores.
   static func defaults(at version: UInt32) -> MachineSettings {
     var settings = MachineSettings()
-    if version.follows(.keyFingerprints) { settings.idempotencyKeys = 64_000_000 }
-    if version.follows(.scheduledDeadLetters) { settings.scheduledDeadLetters = 10 }
+    if version.follows(settled: .keyFingerprints) { settings.idempotencyKeys = 64_000_000 }
+    if version.follows(settled: .scheduledDeadLetters) { settings.scheduledDeadLetters = 10 }
     return settings
   }
 
@@ -137,8 +137,7 @@ public struct MachineSettings: Hashable, Sendable {
   func encoded() -> Bytes {
     var record = RecordWriter()
     record.byte(1)
-    // Trailing settings that have their default value are omitted. Earlier machine versions do not
-    // know these settings and cannot change them, so their records stay the same.
+    // Trailing settings that have their default value are omitted.
     let plain = MachineSettings()
     var fields = MachineSettings.fields[...]
     while fields.count > MachineSettings.firstFieldCount, let path = fields.last?.path,

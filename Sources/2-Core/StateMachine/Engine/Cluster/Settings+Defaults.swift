@@ -3,7 +3,7 @@ public import Messages
 extension Settings {
   /// The settings of a new cluster.
   public static var defaults: Settings {
-    Rendering.settings(.defaults(at: StateMachine.newestVersion), at: StateMachine.newestVersion)
+    Rendering.settings(.defaults(at: StateMachine.newestVersion))
   }
 
   /// Returns the valid range of the setting at `path`. Durations are in milliseconds.

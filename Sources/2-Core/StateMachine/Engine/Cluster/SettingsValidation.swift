@@ -9,21 +9,16 @@ enum SettingsValidation {
   static func read(
     _ message: Settings, over settings: MachineSettings, _ mask: [String], version: UInt32
   ) throws(Refusal) -> MachineSettings {
-    guard version.follows(.extendedSettings) else {
-      return try readUpToVersion8(message, over: settings, mask, version: version)
-    }
     var new = settings
-    var wanted = try values(message, version: version) + retentionBounds(message, mask)
+    var wanted = try values(message) + retentionBounds(message, mask)
     // An earlier client that replaces all settings must not make the cluster discard dead letters.
     if mask.isEmpty { wanted.removeAll { $0.name == "scheduled_dead_letters" && $0.value == 0 } }
     var others = mask.filter { $0 != "redaction_rules" }
-    if version.follows(.logBuckets) {
-      if mask.isEmpty, let bucket = message.logBucket { new.logBucket = bucket }
-      others.removeAll { copy($0, of: message.logBucket ?? LogBucket(), to: &new.logBucket) }
-      try Bounds.check(text: new.logBucket.secret, "settings.log_bucket.secret")
-      _ = try Bounds.check(
-        span: new.logBucket.moveAfter, "settings.log_bucket.move_after", .hours(87_840))
-    }
+    if mask.isEmpty, let bucket = message.logBucket { new.logBucket = bucket }
+    others.removeAll { copy($0, of: message.logBucket ?? LogBucket(), to: &new.logBucket) }
+    try Bounds.check(text: new.logBucket.secret, "settings.log_bucket.secret")
+    _ = try Bounds.check(
+      span: new.logBucket.moveAfter, "settings.log_bucket.move_after", .hours(87_840))
     if version.follows(.backups) {
       if mask.isEmpty, let backups = message.backups { new.backups = backups }
       others.removeAll { copy($0, of: message.backups ?? BackupSettings(), to: &new.backups) }
@@ -106,17 +101,15 @@ enum SettingsValidation {
 
   /// Returns the valid range of the setting with this path. Durations are in milliseconds.
   static func range(of name: String) -> (values: ClosedRange<UInt64>, isSpan: Bool)? {
-    let all =
-      values(Settings(), version: StateMachine.newestVersion)
-      + ((try? retentionBounds(Settings(), [])) ?? [])
+    let all = values(Settings()) + ((try? retentionBounds(Settings(), [])) ?? [])
     let key = all.first { $0.name == name }?.key
     return MachineSettings.fields.first { $0.name == key }.map {
       ($0.range, $0.name.hasSuffix("_ms"))
     }
   }
 
-  static func values(_ message: Settings, version: UInt32) -> [Value] {
-    var wanted: [Value] = [
+  static func values(_ message: Settings) -> [Value] {
+    [
       ("payload_bytes", "payload_limit", message.payloadBytes),
       ("result_bytes", "result_limit", message.resultBytes),
       ("event_bytes", "event_limit", message.eventBytes),
@@ -139,27 +132,15 @@ enum SettingsValidation {
       ),
       ("retention.failed.age", "keep_failed_ms", milliseconds(message.retention?.failed?.age)),
       ("event_retention.age", "keep_events_ms", milliseconds(message.eventRetention?.age)),
+      ("audit_age", "keep_audit_ms", milliseconds(message.auditAge)),
+      ("consumers", "consumers", UInt64(message.consumers)),
+      ("flow_depth", "flow_depth", UInt64(message.flowDepth)),
+      ("flow_width", "flow_width", UInt64(message.flowWidth)),
+      ("no_default_masking", "no_default_masking", message.noDefaultMasking ? 1 : 0),
+      ("confine_roles", "confine_roles", message.confineRoles ? 1 : 0),
+      ("events_must_be_declared", "events_must_be_declared", message.eventsMustBeDeclared ? 1 : 0),
+      ("scheduled_dead_letters", "scheduled_dead_letters", UInt64(message.scheduledDeadLetters)),
     ]
-    if version.follows(.accessControl) {
-      wanted.append(("audit_age", "keep_audit_ms", milliseconds(message.auditAge)))
-    }
-    if version.follows(.extendedSettings) {
-      wanted += [
-        ("consumers", "consumers", UInt64(message.consumers)),
-        ("flow_depth", "flow_depth", UInt64(message.flowDepth)),
-        ("flow_width", "flow_width", UInt64(message.flowWidth)),
-        ("no_default_masking", "no_default_masking", message.noDefaultMasking ? 1 : 0),
-        ("confine_roles", "confine_roles", message.confineRoles ? 1 : 0),
-        (
-          "events_must_be_declared", "events_must_be_declared", message.eventsMustBeDeclared ? 1 : 0
-        ),
-      ]
-    }
-    if version.follows(.scheduledDeadLetters) {
-      wanted.append(
-        ("scheduled_dead_letters", "scheduled_dead_letters", UInt64(message.scheduledDeadLetters)))
-    }
-    return wanted
   }
 
   private static func retentionBounds(_ message: Settings, _ mask: [String]) throws(Refusal)

@@ -8,7 +8,7 @@ extension StateMachine {
   /// - Parameter added: The net number of schedules that the command adds.
   func checkLimits(queues names: [String], schedules added: Int = 0) throws(Refusal) {
     // Earlier versions check only requests that create a queue or a schedule directly.
-    guard version.follows(.indirectCreationsAreLimited) else { return }
+    guard version.follows(settled: .indirectCreationsAreLimited) else { return }
     let new = Set(names.filter { !$0.isEmpty && queues.slot(named: $0) == nil })
     guard new.isEmpty || queues.queues.count + new.count <= StateMachine.maxQueues else {
       throw .quota(.queue, count: queues.queues.count)

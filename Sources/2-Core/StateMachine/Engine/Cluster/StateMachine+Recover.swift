@@ -5,10 +5,10 @@ extension StateMachine {
   /// Moves the state to a new log, which continues after `index`. No id, token or event offset of
   /// the old log is reused. This is not part of apply: the new log begins with the resulting state.
   ///
-  /// - Precondition: `index` and `term` are greater than those of the state.
+  /// - Precondition: `index` and `term` are not behind the state, and the term is a new one.
   public mutating func continueLog(at index: LogIndex, _ term: Term) {
     precondition(
-      index > self.index && term > self.term,
+      index >= self.index && term > self.term,
       "\(index)/\(term) is not above \(self.index)/\(self.term)")
     self.index = index
     self.term = term
@@ -25,7 +25,7 @@ extension StateMachine {
     revokeKeysOfFormerNodes(&output)
     inheritLogBuckets(after: command.cause, &output)
     if command.holds { heldSince = time }
-    if command.holds, version.follows(.releaseOptions) {
+    if command.holds {
       restore.running = Array(
         sessions.sessions.flatMap(\.leases).sorted().prefix(RestoreRecord.maxRunning))
       restore.write(&output)
@@ -54,9 +54,6 @@ extension StateMachine {
   mutating func release(
     _ request: ReleaseRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    guard version.follows(.releaseOptions) else {
-      return try releaseUpToVersion8(request, command, &output)
-    }
     let isDryRun = request.validateOnly
     guard request.rerunRunning || isDryRun else {
       throw .rerunNotConfirmed
@@ -79,7 +76,7 @@ extension StateMachine {
       (restore.choice, restore.choiceEnd) = (choice, time)
       restore.write(&output)
     }
-    if version.follows(.lossTime), let loss = request.lossTime {
+    if let loss = request.lossTime {
       restore.lossEnd = min(loss + .microseconds(1), time)
       restore.write(&output)
     }
@@ -133,8 +130,7 @@ extension StateMachine {
 
   mutating func endHold(since: Instant, _ command: Invocation, _ output: inout ApplyOutput) {
     heldSince = nil
-    notificationState.watches.markReleased(
-      at: time, always: version.follows(.releaseTimeIsAlwaysStored), &output)
+    notificationState.watches.markReleased(at: time, &output)
     var text = JSONText()
     text.member("snapshot_time", since)
     announce("cluster.released", key: "", text, principal: command.principal, &output)

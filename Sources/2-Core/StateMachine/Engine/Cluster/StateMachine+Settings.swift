@@ -15,9 +15,7 @@ extension StateMachine {
     var new = try SettingsValidation.read(
       message, over: settings, request.updateMask, version: version)
     try checkNew(new.logBucket)
-    if request.validateOnly {
-      return answer(output) { Rendering.settings(new, at: version).encoded() }
-    }
+    if request.validateOnly { return answer(output) { Rendering.settings(new).encoded() } }
     // A job that had a bucket's credentials could read the logs or the payloads of all other jobs.
     for (name, old) in [
       (new.logBucket.secret, settings.logBucket.secret),
@@ -41,12 +39,12 @@ extension StateMachine {
       text.member("principal", new.author)
       announce("settings.updated", key: "settings", text, principal: new.author, &output)
     }
-    return answer(output) { Rendering.settings(settings, at: version).encoded() }
+    return answer(output) { Rendering.settings(settings).encoded() }
   }
 }
 
 extension Rendering {
-  static func settings(_ own: MachineSettings, at version: UInt32) -> Settings {
+  static func settings(_ own: MachineSettings) -> Settings {
     func duration(_ value: UInt64) -> TimeSpan { .milliseconds(Int64(clamping: value)) }
     var settings = Settings(version: own.number)
     settings.updateTime = time(own.updated)
@@ -79,17 +77,11 @@ extension Rendering {
       failed: rule(own.keepFailed, own.failedBound),
       cancelled: rule(own.keepCancelled, own.cancelledBound), keepLast: own.keepLast)
     settings.eventRetention = rule(own.keepEvents, own.eventBound)
-    // Omit settings that the machine version does not have, so that a client can send back what it
-    // has read without being refused.
-    if version.follows(.accessControl) { settings.auditAge = duration(own.keepAudit) }
-    if version.follows(.extendedSettings) {
-      settings.consumers = UInt32(clamping: own.consumers)
-      settings.flowDepth = UInt32(clamping: own.flowDepth)
-      settings.flowWidth = UInt32(clamping: own.flowWidth)
-    }
-    if version.follows(.scheduledDeadLetters) {
-      settings.scheduledDeadLetters = UInt32(clamping: own.scheduledDeadLetters)
-    }
+    settings.auditAge = duration(own.keepAudit)
+    settings.consumers = UInt32(clamping: own.consumers)
+    settings.flowDepth = UInt32(clamping: own.flowDepth)
+    settings.flowWidth = UInt32(clamping: own.flowWidth)
+    settings.scheduledDeadLetters = UInt32(clamping: own.scheduledDeadLetters)
     settings.eventsMustBeDeclared = own.eventsMustBeDeclared != 0
     if own.logBucket != LogBucket() { settings.logBucket = own.logBucket }
     if own.backups != BackupSettings() { settings.backups = own.backups }

@@ -6,7 +6,6 @@ extension StateMachine {
 
   /// Stores the current settings in the history. Call this before replacing `settings`.
   func keepEarlierSettings(_ output: inout ApplyOutput) {
-    guard version.follows(.settingsHistory) else { return }
     output.put(Keys.key(.earlierSettings, settings.number), settings.encoded())
     guard settings.number > StateMachine.maxEarlierSettings else { return }
     output.delete(Keys.key(.earlierSettings, settings.number - StateMachine.maxEarlierSettings))
@@ -14,7 +13,7 @@ extension StateMachine {
 
   func listSettingsHistory(_ request: ListSettingsHistoryRequest) throws(Failure) -> QueryStep {
     let page = try Page(of: "settings", request.pageSize, request.pageToken, "", "", fields: [])
-    let (current, version) = (settings, version)
+    let current = settings
     let oldest = current.number - min(current.number, StateMachine.maxEarlierSettings)
     // Read one more than the page holds, to find out whether another page follows.
     let numbers = (oldest..<current.number).reversed().filter(page.followsPreviousPage).prefix(
@@ -30,7 +29,7 @@ extension StateMachine {
           response.nextPageToken = page.token(last.version)
           break
         }
-        response.settings.append(Rendering.settings(one, at: version))
+        response.settings.append(Rendering.settings(one))
         bytes += one.encoded().count
       }
       return .answer(response.encoded())

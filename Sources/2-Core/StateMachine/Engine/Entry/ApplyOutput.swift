@@ -5,7 +5,7 @@ public import Units
 public enum CommandOutcome: Hashable, Sendable {
   /// The encoded response. Empty if `ApplyOutput.wantsAnswers` is false.
   case success(Bytes)
-  /// A failure whose message is stored. Apply produces it only under machine versions 1 and 2.
+  /// A failure with its message. Apply never produces it, but a key's stored response can be one.
   case failure(Failure)
   case refused(Refusal)
   /// The request was decided earlier, and its response is in the store at or below this index.
@@ -18,7 +18,7 @@ public enum DeferredOutcome: Hashable, Sendable {
   /// The command repeats an idempotency key, and gets the original response, which is at this index
   /// in the record.
   case repeated(RecordID, index: UInt8 = 0)
-  /// Replaces `repeated` from machine version 10 on, where apply knows only the fingerprints of keys.
+  /// The command may repeat an idempotency key. Apply knows only the fingerprints of keys.
   indirect case possibleRepeat(PossibleRepeat)
   /// A worker reported on a lease that no longer exists. The report may be a repeat of the one that
   /// ended the attempt.

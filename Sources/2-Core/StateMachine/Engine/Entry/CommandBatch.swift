@@ -141,7 +141,7 @@ public struct CommandBatchReader: Sendable {
     var auditValues: Bytes { Bytes(batch[bodyRange.upperBound...].prefix(Int(auditBytes))) }
     var bodySize: Int { bodyRange.count }
 
-    func replacing(principal new: String? = nil, body: Bytes? = nil) -> Item {
+    package func replacing(principal new: String? = nil, body: Bytes? = nil) -> Item {
       let (principal, body) = (
         new.map { Bytes($0.utf8)[...] } ?? principal, body?[...] ?? self.body
       )
@@ -216,6 +216,12 @@ public struct CommandBatchReader: Sendable {
   /// Whether `next` returned nil before the last command.
   public var isDamaged: Bool { left > 0 }
 
+  /// Returns the kind of a batch's first command without decoding the batch.
+  static func firstKind(in batch: Bytes) -> UInt16? {
+    let start = CommandBatch.headerSize
+    return batch.count < start + 2 ? nil : UInt16(batch[start]) | UInt16(batch[start + 1]) << 8
+  }
+
   private mutating func short() -> Range<Int>? {
     guard let length = reader.littleEndian(UInt8.self) else { return nil }
     return reader.skip(Int(length))
@@ -242,7 +248,7 @@ extension Command {
 
 extension CommandBatchReader.Item {
   /// Wraps a command that is not in a batch yet, with the fields that access control reads.
-  init(_ command: Command) {
+  package init(_ command: Command) {
     let bytes = command.body + command.header.principal.utf8
     self.init(
       kind: command.header.kind.rawValue, session: command.header.session, batch: bytes,

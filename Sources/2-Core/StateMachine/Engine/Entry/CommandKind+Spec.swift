@@ -138,7 +138,7 @@ extension CommandKind {
       Spec("Release", .admin, ReleaseResponse.rules, [.clusterWide, .needsFinishedBatches])
     case .confirmTime: Spec("ConfirmTime", .admin, nil, [.clusterWide, .needsFinishedBatches])
     case .check: Spec("CheckConsistency", .admin, nil, .clusterWide)
-    case .raiseVersion: Spec(proposedByNodes: .needsFinishedBatches)
+    case .raiseVersion, .convert: Spec(proposedByNodes: .needsFinishedBatches)
 
     case .createToken:
       Spec("CreateToken", .admin, CreateTokenResponse.rules, [.clusterWide, .changesAccess])

@@ -39,7 +39,7 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   /// `RequeueCommand`, proposed by `Services` after it has read the executions to requeue.
   case requeue = 44
   case discardExecutions = 45
-  /// `EnqueueItemsCommand`, proposed by `Services`. Used for batches from machine version 4 on.
+  /// `EnqueueItemsCommand`, a batch of executions, proposed by `Services`.
   case enqueueItems = 46
 
   // Leases. The leader proposes these.
@@ -108,6 +108,9 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case check = 165
   /// `RaiseVersionCommand`, proposed by the leader.
   case raiseVersion = 166
+  /// The barrier of a conversion, alone in its entry and without a body. Only its author converts the
+  /// state up to this entry. The other nodes get the result as a snapshot.
+  case convert = 167
 
   // Access control.
   case createToken = 180
@@ -119,7 +122,7 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case disableAccess = 186
   /// `AuditCommand`, proposed by any node.
   case recordAudit = 187
-  /// `MaskAuditCommand`, proposed by the leader from machine version 11 on.
+  /// `MaskAuditCommand`, proposed by the leader.
   case maskAudit = 450
   /// Both `signIn` and `signOut` are a `SignInCommand`, proposed by `Services`.
   case signIn = 188
@@ -149,9 +152,9 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case startRequeueEvents = 209
   case startDiscardEvents = 210
 
-  /// `CleanCommand`, proposed by the leader. Used for retention from machine version 9 on.
+  /// `CleanCommand`, one step of retention, proposed by the leader.
   case clean = 220
-  /// A command of a `LogRound`, proposed by the leader from machine version 11 on.
+  /// A command of a `LogRound`, proposed by the leader.
   case archiveLogs = 470
 
   // Consumers. In a creation or a seek, `Services` replaces a time with the corresponding offset.
@@ -187,10 +190,10 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   /// `SealNotificationsCommand` and `SettleNotificationsCommand`, proposed by the leader.
   case sealNotices = 255
   case settleNotices = 256
-  /// `RecordHeartbeatCommand`, proposed by the leader from machine version 10 on.
+  /// `RecordHeartbeatCommand`, proposed by the leader.
   case recordHeartbeat = 257
 
-  /// `RecordFindingsCommand`, proposed by the leader from machine version 11 on.
+  /// `RecordFindingsCommand`, proposed by the leader.
   case recordFindings = 270
   /// `AlertDecisions`, proposed by the leader.
   case decideAlerts = 271

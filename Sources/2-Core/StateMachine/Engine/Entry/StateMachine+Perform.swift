@@ -7,7 +7,7 @@ extension StateMachine {
   /// that was waiting for the end.
   static let margin = 4 * recordsPerEvent
 
-  /// Applies one command under machine version 3 and later. A refused command changes nothing.
+  /// Applies one command. A refused command changes nothing.
   mutating func perform(_ command: Invocation, _ output: inout ApplyOutput) -> CommandOutcome {
     guard entry.room >= StateMachine.margin else { return .refused(.entryFull) }
     entry.versionedJob = .none
@@ -178,7 +178,9 @@ extension StateMachine {
     case .release: try release(command.request(), command, &output)
     case .confirmTime: confirmTime(try command.decode(ConfirmTimeCommand.init(_:)), &output)
     case .check: check(try command.decode(CheckCommand.init), &output)
-    case .raiseVersion: raiseVersion(try command.decode(RaiseVersionCommand.init), command, &output)
+    case .raiseVersion:
+      raiseVersion(to: try command.decode(RaiseVersionCommand.init).version, command, &output)
+    case .convert: raiseVersion(to: StateMachine.oldestVersion, command, &output)
 
     case .createToken: try createToken(command.request(), command, &output)
     case .rotateToken: try rotateToken(command.request(), command, &output)

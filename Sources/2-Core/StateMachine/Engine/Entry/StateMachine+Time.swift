@@ -124,16 +124,12 @@ extension StateMachine {
   private mutating func enforceDeadlines(_ output: inout ApplyOutput) {
     for _ in 0..<StateMachine.endsPerEntry {
       // Stale timers must not count toward the limit, because a restarted node does not have them.
-      while version.follows(.staleTimersAreFree), let item = deadlines.first,
-        !executions.isDue(item)
-      {
-        deadlines.removeFirst()
-      }
+      while let item = deadlines.first, !executions.isDue(item) { deadlines.removeFirst() }
       guard let item = deadlines.first, item.when <= time, entry.room > 1_024 else { break }
       deadlines.removeFirst()
       guard executions.isDue(item) else { continue }
       let execution = executions[item.slot]
-      if execution.phase == .waiting, version.follows(.startDeadlineEndsAtStart),
+      if execution.phase == .waiting, version.follows(settled: .startDeadlineEndsAtStart),
         hasBegunFlow(execution.id) && hasBegunWork(execution.id)
           || flows[execution.id]?.progress.stop != nil
           || isCleanupPart(execution.options.flow) && execution.approvalEnd != item.when

@@ -3,9 +3,8 @@ package import Units
 /// Writes the two records that store idempotency keys: one with their hashes, and one with their
 /// responses.
 ///
-/// Consecutive keys in the same entry and lane expire together, so from machine version 9 on they
-/// share these records. The cost of the store depends far more on the number of records than on
-/// their size.
+/// Consecutive keys in the same entry and lane expire together, so they share these records. The
+/// cost of the store depends far more on the number of records than on their size.
 struct KeyRecords: Sendable {
   /// These limits keep records small, because a retry reads all responses in its record.
   static let maxKeys = 64
@@ -26,15 +25,15 @@ struct KeyRecords: Sendable {
   }
 
   /// - Parameter id: The id of the records. It is used only if this is their first key.
+  /// - Returns: The id of the records that contain the key.
   mutating func add(
     _ key: CommandHeader.Idempotency, _ answer: Result<Bytes, Refusal>, in lane: KeyLane,
     id: RecordID
-  ) -> IdempotencyWindow.StoredKey {
+  ) -> RecordID {
     if keys.isEmpty { (self.id, self.lane) = (id, lane) }
     keys.append((key.scope, key.body))
     StoredAnswer.write(answer, to: &answers)
-    return IdempotencyWindow.StoredKey(
-      body: key.body, record: self.id, lane: lane, index: UInt8(keys.count - 1))
+    return self.id
   }
 
   /// Writes the pending keys and their responses.
@@ -73,9 +72,7 @@ struct KeyRecords: Sendable {
   ) -> Bool {
     read(bytes) { key in
       window.insert(
-        key.scope, .init(body: key.body, record: id, lane: key.lane, index: key.index),
-        at: rewinds.ordered(key.time, of: id),
-        isLoading: true)
+        key.scope, in: id, key.lane, at: rewinds.ordered(key.time, of: id), isLoading: true)
     }
   }
 

@@ -7,28 +7,17 @@ extension StateMachine {
     _ key: CommandHeader.Idempotency, _ command: Invocation, _ output: inout ApplyOutput
   ) -> CommandOutcome? {
     guard !mutations.contains(.forgetsKeys) else { return nil }
-    let outcome: DeferredOutcome
-    let record: RecordID
-    if version.follows(.keyFingerprints) {
-      let candidates = idempotency.candidates(for: key.scope).drop { $0 <= key.checkedThrough }
-      guard let newest = candidates.last else { return nil }
-      let lookup = KeyLookup(
-        key: key, candidates: Array(candidates.prefix(PossibleRepeat.maxCandidates)))
-      outcome = .possibleRepeat(
-        PossibleRepeat(command: Command(command.kind, command.item), lookup: lookup))
-      record = newest
-    } else {
-      guard let known = idempotency.find(key.scope) else { return nil }
-      guard known.body == key.body else { return .refused(.idempotencyKeyReused) }
-      outcome = .repeated(known.record, index: known.index)
-      record = known.record
-    }
+    let candidates = idempotency.candidates(for: key.scope).drop { $0 <= key.checkedThrough }
+    guard let record = candidates.last else { return nil }
     if command.kind.has(.namesNewExecutions),
       let last = batches.last(where: { $0.first.index <= record.index })
     {
       delayAnswer(until: last.first, &output)
     }
-    return .deferred(outcome)
+    let lookup = KeyLookup(
+      key: key, candidates: Array(candidates.prefix(PossibleRepeat.maxCandidates)))
+    return .deferred(
+      .possibleRepeat(PossibleRepeat(command: Command(command.kind, command.item), lookup: lookup)))
   }
 
   /// Frees the table of keys before a snapshot is loaded, so that a node never holds two tables. No
@@ -51,7 +40,6 @@ extension StateMachine {
   /// Returns the lane for a new key, or nil if the table is full. Keys are never evicted early to
   /// make space.
   func lane(for key: CommandHeader.Idempotency, of kind: CommandKind) -> KeyLane? {
-    guard version.follows(.keyLifetimes) else { return keyUsage.isFull ? nil : KeyLane() }
     let lane = KeyLane(ttl: key.ttl)
     guard keyUsage.isFull else { return lane }
     guard !kind.has(.floods), idempotency.count(in: lane.reserve) < StateMachine.maxReservedKeys
@@ -62,9 +50,7 @@ extension StateMachine {
   /// When the leader should write an entry just to remove expired keys, which an idle cluster would
   /// otherwise keep counting. It waits a few seconds, so that one entry removes many keys.
   var keyCleanupTime: Instant? {
-    guard version.follows(.keyLifetimes), let end = idempotency.soonestEnd(within: keyWindow) else {
-      return nil
-    }
+    guard let end = idempotency.soonestEnd(within: keyWindow) else { return nil }
     return max(end + .seconds(10), time + StateMachine.pauseBetweenSteps)
   }
 
@@ -72,38 +58,29 @@ extension StateMachine {
     _ key: CommandHeader.Idempotency, in lane: KeyLane, _ kind: CommandKind,
     _ outcome: CommandOutcome, _ output: inout ApplyOutput
   ) {
-    let answer: Result<Bytes, Refusal>
-    switch outcome {
-    case .success(var bytes):
-      // This count includes stale items of the ready index, which a restarted node does not have.
-      if version.follows(.storedAnswersOmitPosition), kind.answerRules == Execution.rules,
-        var execution = try? Execution(decoding: bytes), let reason = execution.waiting?.reason,
-        reason == .behind || reason == .pool && version.follows(.wholeRuns)
-      {
-        // The pool may come from `GateTable.awaited`, which a restarted node derives anew.
-        if reason == .pool { execution.waiting?.on = [] }
-        execution.waiting?.behind = 0
-        bytes = execution.encoded()
-      }
-      // All builds store the same bytes, even if their responses have newer fields or different
-      // wording.
-      answer = .success(kind.answerRules?.kept(bytes, at: version) ?? bytes)
-    case .refused(let refusal):
-      if version.follows(.refusalsAreNotStored) { return }
-      // Clients retry such a call with the same key, and the retry may succeed.
-      if version.follows(.retriableRefusalsAreNotStored), refusal.retryAfter != nil { return }
-      // A denial is not stored, because the permission may be granted a moment later.
-      if refusal.reason == .permissionDenied { return }
-      answer = .failure(refusal)
-    case .failure, .deferred: return
+    guard case .success(var bytes) = outcome else { return }
+    // This count includes stale items of the ready index, which a restarted node does not have.
+    if kind.answerRules == Execution.rules, var execution = try? Execution(decoding: bytes),
+      let reason = execution.waiting?.reason, reason == .behind || reason == .pool
+    {
+      // The pool may come from `GateTable.awaited`, which a restarted node derives anew.
+      if reason == .pool { execution.waiting?.on = [] }
+      execution.waiting?.behind = 0
+      bytes = execution.encoded()
     }
+    // All builds store the same bytes, even if their responses have newer fields or different wording.
+    store(
+      .success(kind.answerRules?.kept(bytes, at: version) ?? bytes), under: key, in: lane, &output)
+  }
+
+  mutating func store(
+    _ answer: Result<Bytes, Refusal>, under key: CommandHeader.Idempotency, in lane: KeyLane,
+    _ output: inout ApplyOutput
+  ) {
     guard entry.room > 0 else { return }
     if !keyRecords.hasRoom(for: answer, in: lane) { keyRecords.write(at: time, &output) }
-    let stored = keyRecords.add(key, answer, in: lane, id: entry.nextID())
-    idempotency.insert(key.scope, stored, at: time)
-    // A refusal's encoding has no length, so nothing may follow it in the record.
-    if case .success = answer, version.follows(.keysShareRecords) { return }
-    keyRecords.write(at: time, &output)
+    let record = keyRecords.add(key, answer, in: lane, id: entry.nextID())
+    idempotency.insert(key.scope, in: record, lane, at: time)
   }
 
   /// Looks up the stored response for an idempotency key, for a retry whose target no longer

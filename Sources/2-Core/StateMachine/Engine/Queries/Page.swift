@@ -122,10 +122,3 @@ struct Page: Sendable {
   /// The maximum number of records that are examined for one page.
   static let maxExamined: UInt64 = 20_000
 }
-
-extension StateMachine {
-  /// Returns the name that distinguishes a list's page tokens from those of other lists. It is
-  /// empty before machine version 6, because some nodes may only understand tokens without a name.
-  /// Those tokens remain valid in later versions.
-  func listName(_ name: String) -> String { version.follows(.namedPageTokens) ? name : "" }
-}

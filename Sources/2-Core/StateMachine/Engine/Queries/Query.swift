@@ -97,11 +97,6 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   /// Returns an empty response. A linearizable barrier waits until this node has applied every
   /// committed entry.
   case barrier
-  /// Takes the id to continue from (big-endian), or an empty body. Returns a `RetainCommand` that
-  /// deletes expired records, or an empty response if there are none and the scan has reached the
-  /// end. This is for machine versions before 9. Leaders use `RetentionPlanner` instead of this
-  /// query.
-  case retention
 
   /// Whether the query may examine thousands of records in memory.
   package var isList: Bool {

@@ -221,10 +221,7 @@ extension StateMachine {
     case .bundleChunk: return try bundleChunk(query.body)
     case .listSettingsHistory:
       return try listSettingsHistory(ListSettingsHistoryRequest(decoding: query.body))
-    case .getSettings: return .answer(Rendering.settings(settings, at: version).encoded())
-    case .retention:
-      var reader = ByteReader(query.body[...])
-      return retention(from: RecordID(reader.bigEndian(UInt64.self) ?? 0), at: time)
+    case .getSettings: return .answer(Rendering.settings(settings).encoded())
     }
   }
 

@@ -18,14 +18,11 @@ extension StateMachine {
     record.number(events.first)
     events.write(to: &record)
     record.time(heldSince ?? .epoch)
-    // The first version is omitted, because builds that support only that version cannot read the
-    // field.
-    if version > StateMachine.firstVersion { record.number(UInt64(version)) }
-    if version.follows(.storedVersionSource) { record.text(versionSource) }
-    if version.follows(.executionIndex) {
-      searchIndex.write(to: &record)
-      outcomes.write(to: &record)
-    }
+    guard version > StateMachine.firstVersion else { return record.bytes }
+    record.number(UInt64(version))
+    record.text(versionSource)
+    searchIndex.write(to: &record)
+    outcomes.write(to: &record)
     if let lastBackup { record.time(lastBackup) }
     return record.bytes
   }
@@ -42,24 +39,22 @@ extension StateMachine {
     for state in counts.ended.indices { counts.ended[state] = record.number() }
     events.next = record.number()
     events.first = record.number()
-    // Records written by older builds end here.
+    // The record has grown with the releases, so it may end after each of these parts.
     if !record.isAtEnd {
       guard events.read(from: &record) else { return false }
       let held = record.time()
       heldSince = held == .epoch ? nil : held
-      if !record.isAtEnd {
-        guard let version = UInt32(exactly: record.number()) else { return false }
-        self.version = version
-        if version.follows(.storedVersionSource) { versionSource = record.text() }
-        // These fields are optional, so that loading gets far enough to report an unsupported
-        // version.
-        if version.follows(.executionIndex), !record.isAtEnd {
-          searchIndex.read(from: &record)
-          outcomes = OutcomeMinute(from: &record)
-          if version.follows(.backupTime), !record.isAtEnd { lastBackup = record.time() }
-        }
-      }
     }
+    if !record.isAtEnd {
+      guard let version = UInt32(exactly: record.number()) else { return false }
+      self.version = version
+    }
+    if !record.isAtEnd { versionSource = record.text() }
+    if !record.isAtEnd {
+      searchIndex.read(from: &record)
+      outcomes = OutcomeMinute(from: &record)
+    }
+    if !record.isAtEnd { lastBackup = record.time() }
     return !record.isDamaged
   }
 }

@@ -22,32 +22,26 @@ enum Names {
     return nil
   }
 
-  /// Returns a refusal if `name` is not a valid name for a job or a step. From machine version 10 on
-  /// it may contain capitals, unless it is then a printed id, which would hide the job with that id.
-  static func refuse(job name: String, _ field: String, at version: UInt32) -> Refusal? {
-    guard let refusal = refuse(name, field) else { return nil }
-    guard version.follows(.capitalsInJobNames) else { return refusal }
+  /// Returns a refusal if `name` is not a valid name for a job or a step. It may contain capitals,
+  /// unless it is then a printed id, which would hide the job with that id.
+  static func refuse(job name: String, _ field: String) -> Refusal? {
+    guard refuse(name, field) != nil else { return nil }
     let lower = String(decoding: name.utf8.map { isCapital($0) ? $0 | 0x20 : $0 }, as: UTF8.self)
     let isValid = refuse(lower, field) == nil && RecordID(text: name)?.text != name
     return isValid ? nil : .badName(field, kind: .job, name: name)
   }
 
   /// Returns a refusal if `name` is not a valid event name. Its parts consist of letters, digits, `_`
-  /// and `-`, and are separated by dots or, from machine version 10 on, by colons.
-  static func refuse(event name: String, _ field: @autoclosure () -> String, at version: UInt32)
-    -> Refusal?
-  {
-    let isValid =
-      ReportRules.isEventName(name)
-      && (version.follows(.colonsInEventNames) || !name.utf8.contains(UInt8(ascii: ":")))
-    return isValid ? nil : .badName(field(), kind: .event, name: name)
+  /// and `-`, and are separated by dots or colons.
+  static func refuse(event name: String, _ field: @autoclosure () -> String) -> Refusal? {
+    ReportRules.isEventName(name) ? nil : .badName(field(), kind: .event, name: name)
   }
 
   /// Returns a refusal if `pattern` is not a valid event pattern. A pattern is an event name in
   /// which any part may be `*`, and the last part may be `**`.
-  static func refuse(pattern: String, _ field: String, at version: UInt32) -> Refusal? {
+  static func refuse(pattern: String, _ field: String) -> Refusal? {
     let parts = pattern.utf8.split(omittingEmptySubsequences: false) {
-      version.follows(.colonsInEventNames) ? EventPattern.isSeparator($0) : $0 == UInt8(ascii: ".")
+      EventPattern.isSeparator($0)
     }
     var plain: [String] = []
     for (index, part) in parts.enumerated() {
@@ -55,7 +49,7 @@ enum Names {
       let isRest = part.elementsEqual("**".utf8) && index == parts.count - 1
       plain.append(isOne || isRest ? "x" : String(part) ?? "?")
     }
-    guard refuse(event: plain.joined(separator: "."), field, at: version) == nil else {
+    guard refuse(event: plain.joined(separator: "."), field) == nil else {
       return .badName(field, kind: .pattern, name: pattern)
     }
     return nil

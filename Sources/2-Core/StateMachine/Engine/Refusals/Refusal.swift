@@ -234,7 +234,7 @@ public enum Refusal: Error, Hashable, Sendable {
     case address = 20
     /// An email address, or the name of a notification channel.
     case recipient = 21
-    /// The name of a job or a step, from machine version 10 on.
+    /// The name of a job or a step.
     case job = 40
     /// A header that a hook stores with its events.
     case keptHeader = 41

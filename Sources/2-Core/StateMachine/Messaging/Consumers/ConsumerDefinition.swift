@@ -22,8 +22,7 @@ struct ConsumerDefinition: Sendable {
     [message.author] + redeliveries.filter { offset < $0.end }.map(\.principal)
   }
 
-  /// The default is not stored, because consumers created under earlier machine versions do not
-  /// have this field.
+  /// The default is not stored, so a consumer's record may lack this field.
   var laggingAfter: TimeSpan {
     message.laggingAfter.flatMap { $0 > .zero ? $0 : nil } ?? ConsumerDefinition.defaultLaggingAfter
   }
@@ -41,8 +40,8 @@ struct ConsumerDefinition: Sendable {
   }
 
   /// Checks the fields that users set.
-  init(validating given: Consumer, at version: UInt32) throws(Refusal) {
-    matcher = try EventMatcher(given.filter, field: "consumer.filter", at: version)
+  init(validating given: Consumer) throws(Refusal) {
+    matcher = try EventMatcher(given.filter, field: "consumer.filter")
     message = given
     try Bounds.check(text: given.description, "consumer.description")
     try Bounds.check(labels: given.labels, "consumer.labels")
@@ -112,18 +111,16 @@ struct ConsumerDefinition: Sendable {
 
   private static let writableFields = [
     "mode", "filter", "max_in_flight", "max_deliveries", "acknowledge_timeout", "backoff",
-    "description", "job", "coalesce", "reenter", "labels",
+    "description", "job", "coalesce", "reenter", "labels", "lagging_after",
   ]
 
   /// Copies the fields that the mask names. An empty mask copies all fields that users can set.
-  static func merge(_ new: Consumer, into old: Consumer, mask: [String], version: UInt32)
-    throws(Refusal) -> Consumer
+  static func merge(_ new: Consumer, into old: Consumer, mask: [String]) throws(Refusal) -> Consumer
   {
-    let writable = writableFields + (version.follows(.consumerLag) ? ["lagging_after"] : [])
     var merged = old
     var (filter, backoff) = (old.filter ?? EventFilter(), old.backoff ?? RetryPolicy())
     let (newFilter, newBackoff) = (new.filter ?? EventFilter(), new.backoff ?? RetryPolicy())
-    for path in mask.isEmpty ? writable : mask {
+    for path in mask.isEmpty ? writableFields : mask {
       switch path {
       case "mode": merged.mode = new.mode
       case "filter": filter = newFilter
@@ -146,8 +143,7 @@ struct ConsumerDefinition: Sendable {
       case "coalesce": merged.coalesce = new.coalesce
       case "reenter": merged.reenter = new.reenter
       case "labels": merged.labels = new.labels
-      case "lagging_after" where version.follows(.consumerLag):
-        merged.laggingAfter = new.laggingAfter
+      case "lagging_after": merged.laggingAfter = new.laggingAfter
       default: throw .notUpdatable(.consumer, path: path)
       }
     }

@@ -23,7 +23,7 @@ struct ConsumerProgress: Hashable, Sendable {
   var lost: UInt64 = 0
   /// The gap to report to the next client.
   var gap = ConsumerGap()
-  /// When the latest delivery began. It is recorded from machine version 10 on.
+  /// When the latest delivery began.
   var lastDelivery: Instant?
   /// The dead letters that retention has deleted since the last discard, and when it last did so.
   var expiredLetters: UInt64 = 0

@@ -83,15 +83,14 @@ struct ConsumerState: StoredResource {
     output.delete(key(of: item))
   }
 
-  /// - Parameter time: Nil under machine versions that do not record the delivery time.
   mutating func beginDelivery(
-    of item: inout PendingEvent, at index: LogIndex, time: Instant?, _ output: inout ApplyOutput
+    of item: inout PendingEvent, at index: LogIndex, time: Instant, _ output: inout ApplyOutput
   ) {
     progress.lastDelivery = time
     if item.deliveries > 0 { progress.redeliveries += 1 }
     item.deliveries = min(item.deliveries, .max - 1) + 1
     item.phase = .inFlight
-    item.deliveryTime = item.isSuspect ? time ?? .epoch : .epoch
+    item.deliveryTime = item.isSuspect ? time : .epoch
     item.token = progress.nextToken(at: index)
     progress.delivered = max(progress.delivered, item.offset)
     put(item, &output)

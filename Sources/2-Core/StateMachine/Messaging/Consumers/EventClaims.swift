@@ -88,14 +88,12 @@ extension StateMachine {
   mutating func record(_ losses: ConsumerLosses, _ output: inout ApplyOutput) {
     for matches in losses.matches {
       guard let index = consumers.resources.index(of: matches.consumer) else { continue }
-      consumers.change(index) { [time, version] consumer in
+      consumers.change(index) { [time] consumer in
         // Invalidate any delivery or count for which the leader has already read these events.
         consumer.progress.revision += 1
         let before = consumer.deadLetters.count
         for offset in matches.offsets { consumer.lose(offset, &output) }
-        guard version.follows(.expiredDeadLetters), consumer.deadLetters.count < before else {
-          return
-        }
+        guard consumer.deadLetters.count < before else { return }
         consumer.progress.expiredLetters += UInt64(before - consumer.deadLetters.count)
         consumer.progress.lastExpiry = time
       }

@@ -158,14 +158,12 @@ extension StateMachine {
     let isRejected = [ended.reason, ended.last.details.reason].contains {
       $0 == ReportRejection.endReason || $0 == "RESULT_TOO_LARGE"
     }
-    let isFinal = state == .cancelled || isRejected && version.follows(.rejectedReports)
+    let isFinal = state == .cancelled || isRejected
     fail(item, of: index, reason: reason, delay: nil, isFinal: isFinal, &output)
   }
 
   /// Whether the leader may mark an entry as the first one after an outage.
-  public var mayEndOutage: Bool {
-    version.follows(.deliveriesOutlastOutages) && consumers.timers.first != nil
-  }
+  public var mayEndOutage: Bool { consumers.timers.first != nil }
 
   /// Gives readers time to extend their deliveries, which nobody could do during the outage.
   mutating func postponeDeliveries(_ output: inout ApplyOutput) {
@@ -202,7 +200,7 @@ extension StateMachine {
       if item.phase == .inFlight {
         let isNextLast = item.deliveries &+ 1 >= consumers[index].definition.message.maxDeliveries
         item.isSuspect =
-          version.follows(.suspectEvents)
+          version.follows(settled: .suspectEvents)
           && (isNextLast || item.deliveries >= PendingEvent.suspectAfter)
         fail(item, of: index, reason: "NOT_ACKNOWLEDGED", delay: .zero, isFinal: false, &output)
       } else {

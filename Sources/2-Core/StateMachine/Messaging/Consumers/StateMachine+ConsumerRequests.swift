@@ -11,8 +11,7 @@ extension StateMachine {
     var message = Consumer(name: given.name, version: 1)
     (message.createTime, message.updateTime, message.creator) = (time, time, command.principal)
     if !given.job.isEmpty { message.author = author(command.principal) }
-    let definition = try define(
-      ConsumerDefinition.merge(given, into: message, mask: [], version: version))
+    let definition = try define(ConsumerDefinition.merge(given, into: message, mask: []))
     var start = events.next
     switch given.start {
     case .startOffset(0), nil: break
@@ -38,8 +37,7 @@ extension StateMachine {
     let index = try consumers.resources.find(
       given.reference, field: "consumer.name", expecting: request.expectedVersion)
     let old = consumers[index].definition
-    let merged = try ConsumerDefinition.merge(
-      given, into: old.message, mask: request.updateMask, version: version)
+    let merged = try ConsumerDefinition.merge(given, into: old.message, mask: request.updateMask)
     if request.updateMask.isEmpty, given.start != nil {
       throw .notUpdatable(.consumer, path: "start")
     }
@@ -135,7 +133,7 @@ extension StateMachine {
   }
 
   private func define(_ message: Consumer) throws(Refusal) -> ConsumerDefinition {
-    var definition = try ConsumerDefinition(validating: message, at: version)
+    var definition = try ConsumerDefinition(validating: message)
     if message.job.isEmpty { return definition }
     guard let slot = jobs.slot(nameOrID: message.job), !jobs[job: slot].isDeleting else {
       throw .unknownReference("consumer.job", kind: .job, name: message.job)

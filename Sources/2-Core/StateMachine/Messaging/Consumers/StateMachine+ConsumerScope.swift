@@ -14,7 +14,7 @@ extension StateMachine {
     var scope = scope(consumer: new.reference)
     if let index = consumers.resources.index(nameOrID: new.reference),
       let merged = try? ConsumerDefinition.merge(
-        new, into: consumers[index].definition.message, mask: request.updateMask, version: version)
+        new, into: consumers[index].definition.message, mask: request.updateMask)
     {
       scope.items += items(of: merged, named: new.reference, exists: true)
     }

@@ -27,8 +27,6 @@ extension StateMachine {
     return nil
   }
 
-  private var deliveryTime: Instant? { version.follows(.consumerLag) ? time : nil }
-
   mutating func deliver(_ command: DeliverCommand, _ output: inout ApplyOutput) -> CommandOutcome {
     guard let index = consumers.resources.index(of: command.consumer),
       consumers[index].progress.revision == command.revision, obstacle(at: consumers[index]) == nil
@@ -40,7 +38,7 @@ extension StateMachine {
     }
     var delivered: [PendingEvent] = []
     var gap = ConsumerGap()
-    consumers.change(index) { [time, deliveryTime, mutations, logIndex = entry.index] consumer in
+    consumers.change(index) { [time, mutations, logIndex = entry.index] consumer in
       let deadline = time + (consumer.definition.message.acknowledgeTimeout ?? .zero)
       let count = min(command.count, consumer.credit)
       for offset in command.offered where delivered.count < count {
@@ -49,7 +47,7 @@ extension StateMachine {
             || mutations.contains(.ignoresKeyOrder) && item.phase == .waiting
         else { continue }
         item.due = deadline
-        consumer.beginDelivery(of: &item, at: logIndex, time: deliveryTime, &output)
+        consumer.beginDelivery(of: &item, at: logIndex, time: time, &output)
         delivered.append(item)
       }
       swap(&gap, &consumer.progress.gap)
@@ -106,8 +104,8 @@ extension StateMachine {
     }
     item.execution = execution
     consumers.deliveries[execution] = (consumers[index].id, item.offset)
-    consumers.change(index) { [deliveryTime, logIndex = entry.index] in
-      $0.beginDelivery(of: &item, at: logIndex, time: deliveryTime, &output)
+    consumers.change(index) { [time, logIndex = entry.index] in
+      $0.beginDelivery(of: &item, at: logIndex, time: time, &output)
     }
   }
 }

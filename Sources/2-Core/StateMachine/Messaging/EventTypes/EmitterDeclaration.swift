@@ -13,15 +13,13 @@ struct EmitterDeclaration: Sendable, Hashable {
       """
       A JSON Schema that the event's payloads must satisfy, regardless of who publishes the \
       event.
-      """,
-      since: .v9),
+      """),
     ManifestKey(
       "retention", .object(.retentionRule), "the cluster's retention",
-      "How long these events are kept, and how many of them.", since: .v9),
+      "How long these events are kept, and how many of them."),
     ManifestKey(
       "owner", .text(maximum: EventTypeValidation.maxOwnerBytes), "the module's name",
-      "The person or team to contact about the event.",
-      since: .v9),
+      "The person or team to contact about the event."),
   ]
 
   init() {}

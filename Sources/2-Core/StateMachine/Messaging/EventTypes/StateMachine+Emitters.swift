@@ -12,7 +12,6 @@ extension StateMachine {
 
   /// Modules that emit the same event must not disagree about its schema or its retention.
   func checkEventTypes(of module: ModuleState) throws(Refusal) {
-    guard version.follows(.eventTypes) else { return }
     let others = declarations(of: module.declaredEvents, besides: module.name)
     for (index, (emitter, own)) in zip(module.emitters, module.declarations).enumerated()
     where own != EmitterDeclaration() {
@@ -37,7 +36,7 @@ extension StateMachine {
   mutating func declareEventTypes(
     of module: ModuleState, since old: ModuleState, _ output: inout ApplyOutput
   ) {
-    guard version.follows(.eventTypes) else { return }
+    guard version.follows(settled: .eventTypes) else { return }
     let moduleName = old.name.isEmpty ? module.name : old.name
     var seen: Set<String> = []
     let names = (module.declaredEvents + old.declaredEvents).filter { seen.insert($0).inserted }
@@ -68,7 +67,7 @@ extension StateMachine {
   /// Creates missing types: those of modules from earlier machine versions, and those for which an
   /// entry had no ids left.
   mutating func adoptEmitters(_ output: inout ApplyOutput) {
-    guard !eventTypes.hasAllEmitters, version.follows(.eventTypes) else { return }
+    guard !eventTypes.hasAllEmitters, version.follows(settled: .eventTypes) else { return }
     let missing = modules.modules.flatMap(\.declaredEvents).filter { eventTypes[$0] == nil }
     let names = Array(missing.prefix(StateMachine.maxAdoptedPerEntry))
     let declared = declarations(of: names, besides: "")

@@ -7,9 +7,7 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     guard let given = request.eventType else { throw .required("event_type") }
     try Bounds.check(text: given.name, "event_type.name", ReportRules.maxEventNameBytes)
-    if let refusal = Names.refuse(pattern: given.name, "event_type.name", at: version) {
-      throw refusal
-    }
+    if let refusal = Names.refuse(pattern: given.name, "event_type.name") { throw refusal }
     var type = EventTypeState(name: given.name, creator: command.principal, at: time)
     try EventTypeValidation.merge(given, into: &type, mask: [])
     try eventTypes.resources.checkNew(type.name, maxCount: EventTypeTable.maxCount)

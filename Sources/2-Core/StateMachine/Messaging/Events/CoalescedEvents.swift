@@ -7,8 +7,8 @@ struct CoalescedEvents: Sendable {
     var newest: EventRecord
     var isReplay: Bool
     var count: UInt64 = 1
-    /// The first and the last principal that published or replayed one of the events, if an approval may
-    /// need them. Set from machine version 10 on.
+    /// The first and the last principal that published or replayed one of the events, if an
+    /// approval may need them.
     var requesters: [String] = []
   }
 
@@ -126,7 +126,7 @@ extension RequeueSource {
 
 extension StateMachine {
   func checkNotSuperseded(_ source: RequeueSource) throws(Refusal) {
-    guard version.follows(.supersededEvents), let key = source.coalescingKey,
+    guard version.follows(settled: .supersededEvents), let key = source.coalescingKey,
       let holder = dedup[key]
     else { return }
     for id in [holder] + (successors[key].map(Array.init) ?? [])

@@ -20,10 +20,10 @@ public struct EventRecord: Hashable, Sendable {
   public var principal = ""
   /// The requesters of `execution`, who also become the requesters of the runs that the event starts.
   var requesters: Boxed<[String]>?
-  /// Set if a scheduled run has led to the event, from machine version 12 on.
+  /// Set if a scheduled run has led to the event.
   var scheduled: ScheduledTime?
   public var headers: [Label] = []
-  /// The listeners that led to this event. Stored from machine version 9 on.
+  /// The listeners that led to this event.
   var chain: [RecordID] = []
   /// Set if the event is or was delayed.
   public var notBefore: Instant?

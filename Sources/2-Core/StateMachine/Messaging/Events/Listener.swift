@@ -26,14 +26,14 @@ public struct Listener: Sendable, Hashable {
 
   /// Validates the fields that make a job a listener.
   /// - Parameter field: returns the path of a field in the request, given its name in the API.
-  static func check(_ job: Job, at version: UInt32, field: (String) -> String) throws(Refusal) {
+  static func check(_ job: Job, field: (String) -> String) throws(Refusal) {
     guard !job.event.isEmpty else {
       guard let option = FieldTable.listening.first(where: { !$0.isSame(job, Job()) }) else {
         return
       }
       throw .meaningless(field(option.path))
     }
-    if let refusal = Names.refuse(pattern: job.event, field("event"), at: version) { throw refusal }
+    if let refusal = Names.refuse(pattern: job.event, field("event")) { throw refusal }
     try Bounds.check(text: job.filter, field("filter"), Filter.maxBytes)
     if Listener(job) == nil { throw .badFilter(field("filter")) }
     guard job.reenter <= 1_000 else {
@@ -75,9 +75,9 @@ struct ListenerOptions: Sendable, Hashable {
 
   /// The keys that manifests had before these options became fields of a job.
   static let keys = [
-    ManifestKey("filter", .text(maximum: Filter.maxBytes), "", "", since: .v9),
-    ManifestKey("coalesce", .flag, "", "", since: .v9),
-    ManifestKey("reenter", .number(0...1_000), "", "", since: .v9),
+    ManifestKey("filter", .text(maximum: Filter.maxBytes), "", ""),
+    ManifestKey("coalesce", .flag, "", ""),
+    ManifestKey("reenter", .number(0...1_000), "", ""),
   ]
 
   init() {}

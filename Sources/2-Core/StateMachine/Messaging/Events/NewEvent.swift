@@ -38,11 +38,11 @@ struct EventOrigin: Sendable {
 extension EventOrigin {
   /// The origin of an event that an execution emits, or that describes the execution.
   @inline(__always)
-  init(of execution: borrowing LiveExecution, source: String, at version: UInt32) {
+  init(of execution: borrowing LiveExecution, source: String) {
     self.init(
       cause: execution.id, root: execution.root, execution: execution.id, chain: execution.chain,
       source: source, requesters: execution.options.sharedRequesters,
-      scheduled: execution.scheduledTime(at: version))
+      scheduled: execution.scheduledTime)
   }
 }
 

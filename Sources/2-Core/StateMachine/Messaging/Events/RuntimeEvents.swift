@@ -43,14 +43,14 @@ extension StateMachine {
   /// Whether the listener is meant for system events, and this event merely has the name of one. A
   /// pattern that begins with a wildcard is meant for all events.
   func isImitation(_ event: EventRecord, for listener: Listener) -> Bool {
-    version.follows(.runtimeEventsAreProtected) && event.source != StateMachine.systemSource
+    version.follows(settled: .runtimeEventsAreProtected)
+      && event.source != StateMachine.systemSource
       && listener.pattern.utf8.first != UInt8(ascii: "*") && RuntimeEvents.contains(event.name)
   }
 
   /// Returns the source for an event that does not specify one. A job or a principal may have the
   /// same name as the system source, in which case the name gets a prefix.
   func defaultSource(_ name: String, kind: String) -> String {
-    version.follows(.runtimeEventsAreProtected) && name == StateMachine.systemSource
-      ? "\(kind):\(name)" : name
+    name == StateMachine.systemSource ? "\(kind):\(name)" : name
   }
 }

@@ -34,8 +34,7 @@ extension StateMachine {
   func listDelayedEvents(_ request: ListEventsRequest, _ visibility: Visibility) throws(Failure)
     -> QueryStep
   {
-    if !request.name.isEmpty, let refusal = Names.refuse(pattern: request.name, "name", at: version)
-    {
+    if !request.name.isEmpty, let refusal = Names.refuse(pattern: request.name, "name") {
       return .refused(refusal)
     }
     let page = try Page(

@@ -59,12 +59,11 @@ extension StateMachine {
   func listEvents(_ request: ListEventsRequest, _ visibility: Visibility) throws(Failure)
     -> QueryStep
   {
-    if !request.name.isEmpty, let refusal = Names.refuse(pattern: request.name, "name", at: version)
-    {
+    if !request.name.isEmpty, let refusal = Names.refuse(pattern: request.name, "name") {
       return .refused(refusal)
     }
     let page = try Page(
-      of: listName("events"), request.pageSize, request.pageToken, request.filter, request.orderBy,
+      of: "events", request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: EventFields.all,
       path: request.name + (request.source.isEmpty ? "" : "\u{0}\(request.source)"))
     var list = EventList(

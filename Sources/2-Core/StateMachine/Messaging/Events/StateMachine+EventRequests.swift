@@ -70,7 +70,7 @@ extension StateMachine {
       if !draft.correlation.isEmpty {
         new.root = try id(draft.correlation, "\(path)[\(index)].correlation")
       }
-      if version.follows(.delayedEvents), let notBefore = draft.notBeforeTime, notBefore > time {
+      if let notBefore = draft.notBeforeTime, notBefore > time {
         let latest = time + DelayedEvents.maxDelay
         guard notBefore <= latest else {
           throw .timeOutOfRange("\(path)[\(index)].not_before_time", after: time, latest: latest)

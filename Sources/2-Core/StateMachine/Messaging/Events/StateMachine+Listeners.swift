@@ -17,7 +17,7 @@ extension StateMachine {
       return nil
     }
     let coalesces = listener.options.coalesces
-    let isTracked = version.follows(.indirectRequesters) && tracksRequester(of: job)
+    let isTracked = version.follows(settled: .indirectRequesters) && tracksRequester(of: job)
     if let reason = stopReason(listener, event) {
       recordStop(listener, event, reason, &output)
     } else if coalesces, let holder = dedup[dedupHash(job, event.dedupKey)] {
@@ -58,8 +58,7 @@ extension StateMachine {
   {
     var new = NewExecution(job: job)
     new.origin = .listener
-    new.payload = event.envelope(
-      isReplay: isReplay, count: count, withHeaders: version.follows(.hookHeaders))
+    new.payload = event.envelope(isReplay: isReplay, count: count)
     new.contentType = "application/json"
     new.cause = event.id
     if let scheduled = event.scheduled {
@@ -80,7 +79,7 @@ extension StateMachine {
     -> Bool
   {
     guard reason == "REENTRY" else { return reason != "NOT_FROM_RUNTIME" }
-    return version.follows(.reentryAlerts) && !event.isSystem
+    return version.follows(settled: .reentryAlerts) && !event.isSystem
       && listener.pattern.utf8.first != UInt8(ascii: "*")
   }
 
@@ -88,7 +87,7 @@ extension StateMachine {
   mutating func noteDrop(
     of event: EventRecord, by listener: Listener, _ reason: String, _ output: inout ApplyOutput
   ) {
-    guard let job = jobs.slot(of: listener.job), version.follows(.omittedWork),
+    guard let job = jobs.slot(of: listener.job), version.follows(settled: .omittedWork),
       losesWork(stopping: listener, for: event, reason)
     else { return }
     var watch = notificationState.watches[listener.job]

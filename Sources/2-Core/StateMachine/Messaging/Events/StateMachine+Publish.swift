@@ -68,7 +68,7 @@ extension StateMachine {
   private func refuse(
     _ new: NewEvent, _ origin: EventOrigin, at path: @autoclosure () -> String, _ needs: inout Needs
   ) -> Refusal? {
-    if let refusal = Names.refuse(event: new.name, "\(path()).name", at: version) { return refusal }
+    if let refusal = Names.refuse(event: new.name, "\(path()).name") { return refusal }
     if UInt64(new.payload.count) > settings.eventLimit {
       return .tooLarge(
         "\(path()).payload", bytes: UInt64(new.payload.count), maximum: settings.eventLimit)
@@ -81,7 +81,7 @@ extension StateMachine {
       return .tooManyListeners(event: new.name, count: listeners.count)
     }
     needs.records += 1 + 2 * min(listeners.count, StateMachine.maxListeners + 1)
-    guard version.follows(.publishingIsChecked) else { return nil }
+    guard version.follows(settled: .publishingIsChecked) else { return nil }
     if let refusal = refuseByType(new, at: path()) { return refusal }
     guard !listeners.isEmpty || new.notBefore != nil else { return nil }
     let event = EventRecord(new, origin, id: .none, at: time)
@@ -121,7 +121,7 @@ extension StateMachine {
     var event = EventRecord(new, origin, id: id, at: time)
     // A handler that publishes through the API names its execution as the cause.
     if new.cause != .none, let slot = executions.slot(of: new.cause) {
-      event.scheduled = executions[slot].scheduledTime(at: version) ?? event.scheduled
+      event.scheduled = executions[slot].scheduledTime ?? event.scheduled
     }
     var work = 0
     if new.notBefore == nil { append(&event, work: &work, &output) } else { delay(event, &output) }
@@ -154,16 +154,13 @@ extension StateMachine {
   }
 
   private var countsMatchingListeners: Bool {
-    version.follows(.matchingListeners) && !mutations.contains(.countsEveryListener)
+    version.follows(settled: .matchingListeners) && !mutations.contains(.countsEveryListener)
   }
 
   mutating func appendWithoutListeners(_ event: inout EventRecord, _ output: inout ApplyOutput) {
     event.offset = events.next
     events.next += mutations.contains(.skipsOffsets) && entry.index.rawValue % 8 == 0 ? 2 : 1
-    let chain = event.chain
-    if !version.follows(.eventsStoreTheirChain) { event.chain = [] }
     store(event, &output)
-    event.chain = chain
     if event.hasTraceRecord {
       let trace = TraceRecord(cause: event.cause, name: event.name, offset: event.offset)
       output.insert(.correlation, event.root.rawValue, event.id) { trace.write(to: &$0) }
@@ -195,11 +192,9 @@ extension StateMachine {
     if let parent = execution.options.flow?.parent, parent != .none {
       text.member("parent", parent)
     }
-    if execution.options.isOwnPart, version.follows(.oneDefinitionLanguage) {
-      text.raw("part", Bytes("true".utf8))
-    }
+    if execution.options.isOwnPart { text.raw("part", Bytes("true".utf8)) }
     if let note = execution.cancelNote, !note.isEmpty { text.member("reason", note) }
-    var origin = EventOrigin(of: execution, source: StateMachine.systemSource, at: version)
+    var origin = EventOrigin(of: execution, source: StateMachine.systemSource)
     origin.isNamedByRoot = isNamedByRoot
     if let scheduled = origin.scheduled {
       text.member("due", scheduled.due)
@@ -234,13 +229,10 @@ extension ExecutionState {
 }
 
 extension EventRecord {
-  /// The event's record in the index of its root's descendants.
-  var traceRecord: Bytes { TraceRecord(cause: cause, name: name, offset: offset).encoded() }
-
   /// Returns the payload that a listener's handler receives.
   /// - Parameter count: The number of events that the payload represents, if the listener
   ///   coalesces.
-  func envelope(isReplay: Bool = false, count: UInt64? = nil, withHeaders: Bool = false) -> Bytes {
+  func envelope(isReplay: Bool, count: UInt64?) -> Bytes {
     var text = JSONText()
     text.member("event", name)
     text.member("id", id)
@@ -250,7 +242,7 @@ extension EventRecord {
     if !key.isEmpty { text.member("key", key) }
     if let count { text.member("count", count) }
     if isReplay { text.raw("replayed", Bytes("true".utf8)) }
-    if withHeaders, !headers.isEmpty { text.object("headers", headers.map { ($0.key, $0.value) }) }
+    if !headers.isEmpty { text.object("headers", headers.map { ($0.key, $0.value) }) }
     if isJSON {
       text.raw("payload", payload.isEmpty ? Bytes("null".utf8) : payload)
     } else {

@@ -14,15 +14,11 @@ public struct EventMatcher: Sendable, Hashable {
   private static let maxOriginBytes = 4 << 10
 
   /// - Parameter field: the path of the filter in its request.
-  public init(
-    _ filter: EventFilter?, field: String, at version: UInt32 = StateMachine.newestVersion
-  ) throws(Refusal) {
+  public init(_ filter: EventFilter?, field: String) throws(Refusal) {
     let filter = filter ?? EventFilter()
     try EventMatcher.checkSizes(filter, field: field)
     for (index, name) in filter.names.enumerated() {
-      if let refusal = Names.refuse(pattern: name, "\(field).names[\(index)]", at: version) {
-        throw refusal
-      }
+      if let refusal = Names.refuse(pattern: name, "\(field).names[\(index)]") { throw refusal }
     }
     guard let matcher = try? EventMatcher(parsing: filter, field: field) else {
       throw .badFilter("\(field).predicate")

@@ -55,10 +55,7 @@ enum AccessValidation {
       end: lifetime.map { time + $0 } ?? .distantFuture)
   }
 
-  static func binding(_ message: Binding, at version: UInt32) throws(Refusal) -> BindingRecord {
-    guard version.follows(.singleSignOn) else {
-      return try bindingUpToVersion9(message, at: version)
-    }
+  static func binding(_ message: Binding) throws(Refusal) -> BindingRecord {
     var holder = message.principal
     if holder.utf8.contains(UInt8(ascii: ":")) {
       guard let external = ExternalPrincipal(holder) else {
@@ -68,19 +65,16 @@ enum AccessValidation {
     } else {
       try check(principal: holder, "binding.principal")
     }
-    return try binding(message, holder: holder, at: version)
+    return try binding(message, holder: holder)
   }
 
   /// Validates everything but the principal, whose plain name is `holder`.
-  static func binding(_ message: Binding, holder: String, at version: UInt32) throws(Refusal)
-    -> BindingRecord
-  {
-    guard Access.Role.grantable.contains(message.role),
-      version.follows(.syncing) || ![.syncer, .approver].contains(message.role),
-      version.follows(.watchedJobs) || message.role != .reporter
-    else { throw .unknownValue("binding.role", value: message.role.rawValue) }
-    var owner = version.follows(.syncing) ? message.owner : ""
-    let team = version.follows(.teams) ? message.team : ""
+  static func binding(_ message: Binding, holder: String) throws(Refusal) -> BindingRecord {
+    guard Access.Role.grantable.contains(message.role) else {
+      throw .unknownValue("binding.role", value: message.role.rawValue)
+    }
+    var owner = message.owner
+    let team = message.team
     if !team.isEmpty, message.role == .admin || message.role == .backup {
       throw .exclusive("binding.team", other: "role=\(message.role.name)")
     }
@@ -108,16 +102,12 @@ enum AccessValidation {
       }
       // Events have no queue, and only a route's event has a module, so such a binding would permit
       // nothing.
-      let fitsEvents =
-        field == "binding.names"
-        || field == "binding.modules" && version.follows(.publishersOfModules)
-      if message.role == .publisher, !fitsEvents, !list.isEmpty {
-        throw .publisherScope(field)
-      }
+      let fitsEvents = field == "binding.names" || field == "binding.modules"
+      if message.role == .publisher, !fitsEvents, !list.isEmpty { throw .publisherScope(field) }
       // A backup contains every record, so its role cannot be narrowed.
       if message.role == .backup, !list.isEmpty { throw .exclusive(field, other: "role=backup") }
     }
-    for (index, pattern) in message.names.enumerated() where !isPattern(pattern, at: version) {
+    for (index, pattern) in message.names.enumerated() where !isPattern(pattern) {
       throw .badName("binding.names[\(index)]", kind: .glob, name: pattern)
     }
     let grant = AccessGrant(
@@ -139,11 +129,11 @@ enum AccessValidation {
     return String(decoding: plain, as: UTF8.self) + suffix
   }
 
-  private static func isPattern(_ text: String, at version: UInt32) -> Bool {
+  private static func isPattern(_ text: String) -> Bool {
     (1...Names.maximum).contains(text.utf8.count)
       && text.utf8.allSatisfy { byte in
         (0x61...0x7A).contains(byte | 0x20) || "0123456789._-/*".utf8.contains(byte)
-          || byte == UInt8(ascii: ":") && version.follows(.colonsInEventNames)
+          || byte == UInt8(ascii: ":")
       }
   }
 

@@ -11,9 +11,9 @@ public struct ExchangeTokenCommand: Hashable, Sendable {
   var groups: [String]
   /// Empty if the user was rejected for having no role. The command then removes the stored groups.
   var secretHash: Bytes
-  /// When the ID token was issued. Nil if the leader has just fetched it, and before machine version 11.
+  /// When the ID token was issued. Nil if the leader has just fetched it.
   public var issued: Instant?
-  /// When an ID token that the leader has just fetched says it was issued. Nil before machine version 12.
+  /// When an ID token that the leader has just fetched says it was issued.
   public var fetched: Instant?
 
   public init(

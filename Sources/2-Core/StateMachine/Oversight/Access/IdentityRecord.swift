@@ -13,8 +13,8 @@ struct IdentityRecord: StoredResource {
   /// The principals of the user's groups that had a binding, sorted by their bytes.
   var groups: [String]
   var signInTime: Instant
-  /// The `iat` of the newest ID token, from machine version 12 on. Some providers set it back by minutes,
-  /// so it can be compared only with that of other tokens.
+  /// The `iat` of the newest ID token. Some providers set it back by minutes, so it can be compared
+  /// only with that of other tokens.
   var tokenTime: Instant?
   /// By how much the provider set back the last token that the leader fetched itself.
   var backdating = TimeSpan.zero

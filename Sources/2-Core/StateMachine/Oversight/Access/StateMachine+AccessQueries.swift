@@ -4,11 +4,11 @@ import Units
 extension StateMachine {
   func listTokens(_ request: ListTokensRequest) throws(Failure) -> QueryStep {
     let page = try Page(
-      of: listName("tokens"), request.pageSize, request.pageToken, request.filter, request.orderBy,
+      of: "tokens", request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: ["principal"])
     func message(_ token: TokenRecord) -> Token {
       var message = token.message
-      message.renewable = version.follows(.tokenRenewal) && access.isRenewable(token, at: time)
+      message.renewable = access.isRenewable(token, at: time)
       message.displayName = access.displayName(of: token.principal)
       return message
     }
@@ -20,8 +20,7 @@ extension StateMachine {
 
   func listBindings(_ request: ListBindingsRequest) throws(Failure) -> QueryStep {
     let page = try Page(
-      of: listName("bindings"), request.pageSize, request.pageToken, request.filter,
-      request.orderBy,
+      of: "bindings", request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: ["principal", "name"])
     let selected = page.select(
       access.bindings, key: { $0.id.rawValue }, { $0.message },

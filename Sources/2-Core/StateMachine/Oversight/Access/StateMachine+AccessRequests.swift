@@ -56,14 +56,13 @@ extension StateMachine {
     _ request: CreateTokenRequest, _ command: Invocation, to change: inout AccessChange
   ) throws(Refusal) -> CreateTokenResponse {
     if !isForWorker(request) { try checkMayCreateTokens(command) }
-    let isPersonal = version.follows(.people) && access.isUser(request.token?.principal ?? "")
+    let isPersonal =
+      version.follows(settled: .people) && access.isUser(request.token?.principal ?? "")
     var token = try AccessValidation.token(request, at: time, isPersonal: isPersonal)
     if !command.isByOwner { try access.checkAdmission(of: token.principal, issued: .distantFuture) }
     token.creator = command.principal
     // A certificate's record is never renewed, so the flag applies only to bearer tokens.
-    token.hasFixedExpiry =
-      version.follows(.tokenRenewal) && token.secretHash != nil
-      && request.token?.fixedExpiry == true
+    token.hasFixedExpiry = token.secretHash != nil && request.token?.fixedExpiry == true
     try bind(&token, to: request)
     var response = CreateTokenResponse()
     if let binding = request.binding {
@@ -101,14 +100,12 @@ extension StateMachine {
   /// An issuer's user must not obtain a token that keeps working after the provider has closed the
   /// user's account.
   private func checkMayCreateTokens(_ command: Invocation) throws(Refusal) {
-    if version.follows(.singleSignOn), ExternalPrincipal(command.principal) != nil {
-      throw .signIn(.lastingToken)
-    }
+    if ExternalPrincipal(command.principal) != nil { throw .signIn(.lastingToken) }
   }
 
   /// A worker's token cannot manage anything, so an issuer's admins may create one to join a host.
   private func isForWorker(_ request: CreateTokenRequest) -> Bool {
-    guard version.follows(.providerTimes), let who = request.token?.principal,
+    guard version.follows(settled: .providerTimes), let who = request.token?.principal,
       request.token?.machine?.kind != .node, ExternalPrincipal(who) == nil,
       request.binding?.principal ?? who == who
     else { return false }
@@ -164,7 +161,8 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     var change = AccessChange(access)
     let names =
-      version.follows(.providerTimes) ? access.aliases(of: request.principal) : [request.principal]
+      version.follows(settled: .providerTimes)
+      ? access.aliases(of: request.principal) : [request.principal]
     if request.principal.isEmpty {
       guard let token = access.token(try id(request.token, "token")) else {
         throw .notFound(.token, name: request.token)
@@ -183,7 +181,7 @@ extension StateMachine {
       for binding in bindings { change.remove(binding) }
     }
     try commit(change, &output)
-    if version.follows(.people), !request.principal.isEmpty {
+    if version.follows(settled: .people), !request.principal.isEmpty {
       for name in names { recordRevocation(of: name, &output) }
     } else {
       forgetIdentity(of: request.principal, &output)
@@ -207,15 +205,13 @@ extension StateMachine {
     _ message: Binding, _ command: Invocation, to change: inout AccessChange
   ) throws(Refusal) -> BindingRecord {
     var message = message
-    if version.follows(.teams) {
-      message.principal = access.withIssuer(message.principal)
-      if !message.team.isEmpty, change.table.teams.all[message.team] == nil {
-        throw .unknownReference("binding.team", kind: .team, name: message.team)
-      }
+    message.principal = access.withIssuer(message.principal)
+    if !message.team.isEmpty, change.table.teams.all[message.team] == nil {
+      throw .unknownReference("binding.team", kind: .team, name: message.team)
     }
-    var binding = try AccessValidation.binding(message, at: version)
+    var binding = try AccessValidation.binding(message)
     // Otherwise an issuer's admin could turn a worker's token into a lasting one for any role.
-    if message.role != .worker, version.follows(.providerTimes),
+    if message.role != .worker, version.follows(settled: .providerTimes),
       access.tokens.contains(where: {
         $0.principal == message.principal && $0.signIn == nil
           && ExternalPrincipal($0.creator) != nil

@@ -8,14 +8,16 @@ extension StateMachine {
   /// - Parameter payload: nil if the person chooses more than a payload, or if it is not known yet.
   func jobsCaused(byStarting flow: JobDefinition, with payload: Bytes?) -> [String] {
     let names = jobsOfSteps(flow.steps)
-    guard version.follows(.rightsFollowWork), !names.isEmpty, let payload else { return names }
+    guard version.follows(settled: .rightsFollowWork), !names.isEmpty, let payload else {
+      return names
+    }
     return flow.undeclaredValue(in: payload) == nil ? [] : names
   }
 
   /// Keeps an event's undeclared values from the jobs of a listener's steps, unless its sender could
   /// have passed them directly.
   func limitSender(of event: EventRecord, _ new: inout NewExecution) {
-    guard version.follows(.sixRules), event.source != StateMachine.systemSource,
+    guard version.follows(settled: .sixRules), event.source != StateMachine.systemSource,
       !mutations.contains(.trustsEverySender)
     else { return }
     let (rights, steps) = (rights(ofSenderOf: event), flowDefinition(of: new.job)?.steps ?? [])
@@ -29,7 +31,7 @@ extension StateMachine {
   /// steps, and the jobs that their names refer to, may have changed since the request.
   func forbiddenStep(ofRun live: LiveExecution) -> FailedPart? {
     // A requeue has just been checked against all jobs of the run.
-    guard access.isOn, version.follows(.rightsFollowWork), live.requeuedFrom == .none,
+    guard access.isOn, version.follows(settled: .rightsFollowWork), live.requeuedFrom == .none,
       let source = flows[live.id]?.source
     else { return nil }
     let payload = source.cause.event == .none ? source.payload : nil

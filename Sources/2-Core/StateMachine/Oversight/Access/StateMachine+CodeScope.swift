@@ -20,15 +20,14 @@ extension StateMachine {
   func codeItems(of request: ApplyJobsRequest) -> [CommandScope.Item] {
     request.jobs.prefix(StateMachine.maxJobs).flatMap { job in
       let slot = jobs.slot(named: job.name).flatMap { jobs[job: $0].isHidden ? nil : $0 }
-      let new = version.follows(.editions) ? completed(job) : job
-      return codeItems(from: slot.map { Rendering.jobSource(self, $0) }, to: new)
+      return codeItems(from: slot.map { Rendering.jobSource(self, $0) }, to: completed(job))
     }
   }
 
   /// A deploy or a rollback of a module needs the same role to weaken an approval rule as an edit does.
   func approvalItems(deploying declared: [JobDefinition], in module: String) -> [CommandScope.Item]
   {
-    guard version.follows(.rightsFollowWork) else { return [] }
+    guard version.follows(settled: .rightsFollowWork) else { return [] }
     let old = modules.index(ofName: module).map { modules.modules[$0] } ?? ModuleState()
     return declared.flatMap { new -> [CommandScope.Item] in
       guard let slot = jobs.slot(named: new.name), requestRules(of: slot)?.approval != nil else {
@@ -47,20 +46,23 @@ extension StateMachine {
 
   /// Returns the suspended job that a new job would replace, also in the flows that run it.
   private func replacedJob(named name: String) -> Job? {
-    guard version.follows(.rightsFollowWork), let slot = hiddenJob(named: name) else { return nil }
+    guard version.follows(settled: .rightsFollowWork), let slot = hiddenJob(named: name) else {
+      return nil
+    }
     return Rendering.jobSource(self, slot)
   }
 
   /// Returns the modules that the caller must be allowed to apply. A job that moves between modules
   /// has two.
   func codeItems(from old: Job?, to new: Job) -> [CommandScope.Item] {
-    guard version.follows(.codeNeedsRights) else { return [] }
+    guard version.follows(settled: .codeNeedsRights) else { return [] }
     let approval = approvalItems(from: old ?? replacedJob(named: new.name), to: new)
     let new = namingModule(new)
     let old = old ?? Job(module: new.module)
-    let change = CodeChange(old: old, new: new, protectsParameters: version.follows(.parameters))
+    let change = CodeChange(
+      old: old, new: new, protectsParameters: version.follows(settled: .parameters))
     let isSetByModule =
-      version.follows(.rightsFollowWork) && modules.index(ofName: new.module) != nil
+      version.follows(settled: .rightsFollowWork) && modules.index(ofName: new.module) != nil
     guard change.needsModuleRights || isSetByModule && change.affectsUseOfModule else {
       return approval
     }

@@ -25,7 +25,7 @@ extension StateMachine {
         .map {
           AccessTarget(module: manifest.name, queue: $0.queue, name: $0.name)
         }
-      for handler in manifest.handlers where version.follows(.teams) {
+      for handler in manifest.handlers where version.follows(settled: .teams) {
         targets += handler.schedules.filter { !$0.queue.isEmpty }.map {
           AccessTarget(module: manifest.name, queue: $0.queue, name: handler.definition.name)
         }
@@ -53,7 +53,7 @@ extension StateMachine {
       grants.allSatisfy(\.queues.isEmpty), access.teams.owner(of: job.module) == nil,
       case let stored = storedModule(job.module),
       !stored.definitions.contains(where: { $0.queue == job.queue }),
-      !version.follows(.teams)
+      !version.follows(settled: .teams)
         || !stored.handlers.contains(where: { $0.schedules.contains { $0.queue == job.queue } })
     {
       items.append(item(queue: job.queue))

@@ -7,7 +7,6 @@ extension StateMachine {
   mutating func createIssuer(
     _ request: CreateIssuerRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    guard version.follows(.singleSignOn) else { throw .unreadable("") }
     guard let given = request.issuer else { throw .required("issuer") }
     try Bounds.check(text: given.name, "issuer.name", IssuerRecord.maxNameBytes)
     if let refusal = Names.refuse(given.name, "issuer.name") { throw refusal }
@@ -79,8 +78,7 @@ extension StateMachine {
     of issuer: IssuerRecord, _ output: inout ApplyOutput
   ) throws(Refusal) {
     let tokens = access.tokens.reversed().filter {
-      $0.signIn?.parent == issuer.id
-        || version.follows(.people) && ExternalPrincipal($0.principal)?.issuer == issuer.name
+      $0.signIn?.parent == issuer.id || ExternalPrincipal($0.principal)?.issuer == issuer.name
     }
     try removeTokens(tokens, &output)
     for index in access.identities.all.indices.reversed()

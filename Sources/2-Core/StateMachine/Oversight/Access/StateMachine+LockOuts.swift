@@ -63,14 +63,13 @@ extension StateMachine {
   mutating func setLockOut(
     _ request: SetLockOutRequest, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    guard version.follows(.people) else { throw .unreadable("") }
     let who = request.principal
     guard !who.isEmpty else { throw .required("principal") }
     // A group may give a role to a user who has never signed in.
     guard ExternalPrincipal(who)?.kind != .group,
-      version.follows(.providerTimes) && who.utf8.starts(with: AccessTable.addressPrefix.utf8)
-        && who.utf8.count <= 300 || access.isUser(who) || access.isLocked(who)
-        || !access.bindings(of: who).isEmpty
+      version.follows(settled: .providerTimes)
+        && who.utf8.starts(with: AccessTable.addressPrefix.utf8) && who.utf8.count <= 300
+        || access.isUser(who) || access.isLocked(who) || !access.bindings(of: who).isEmpty
         || access.tokens.contains(where: { $0.principal == who })
     else { throw .notFound(.principal, name: who) }
     let names = access.aliases(of: who).filter { access.isLocked($0) != request.locked }
@@ -86,9 +85,7 @@ extension StateMachine {
     }
     return answer(output) {
       var person = access.person(who)
-      if request.locked, version.follows(.teams) {
-        person.leftBehind = leftBehind(by: access.aliases(of: who))
-      }
+      if request.locked { person.leftBehind = leftBehind(by: access.aliases(of: who)) }
       return person.encoded()
     }
   }

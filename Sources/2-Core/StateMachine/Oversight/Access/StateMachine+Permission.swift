@@ -78,7 +78,7 @@ extension StateMachine {
     var isPermitted = isRunner ? try permitsRunner(command, in: scope, method.name) : false
     if command.kind == .applyJobs { isPermitted = try permitsSyncer(command, in: &scope) }
     if !isPermitted {
-      if version.follows(.flows), !rights.hasEverywhere(method.role) {
+      if !rights.hasEverywhere(method.role) {
         scope = scope.adding(try flowScope(of: command, beside: scope).items)
       }
       try check(scope, for: principal, method)

@@ -23,7 +23,7 @@ extension StateMachine {
       }
     }
     var denial = Denial(command.principal, rights, method: method, needs: .operator)
-    if version.follows(.rightsFollowWork), let payload = try onlyChoice(of: command),
+    if version.follows(settled: .rightsFollowWork), let payload = try onlyChoice(of: command),
       let job = jobs.slot(named: item.target.name)
     {
       denial.undeclaredValue = jobs[version: jobs[job: job].current].definition.undeclaredValue(

@@ -291,11 +291,9 @@ extension StateMachine {
       let target = ConfirmTimeCommand(command.item.body)?.time ?? .epoch
       return .cluster(target == .epoch ? "" : "from=\(time) to=\(target)")
     case .disableAccess, .setZones, .release, .check, .fire, .setNextDue, .planWindow, .grant,
-      .recordVerdicts, .recordRejection,
-      .returnLeases,
-      .timeoutAttempts, .retain, .clean, .tick, .sessionLost, .endSilence, .setMember, .recover,
-      .raiseVersion,
-      .recordAudit, .maskAudit, .archiveLogs, .operationStep, .deliver, .countBacklog:
+      .recordVerdicts, .recordRejection, .returnLeases, .timeoutAttempts, .retain, .clean, .tick,
+      .sessionLost, .endSilence, .setMember, .recover, .raiseVersion, .convert, .recordAudit,
+      .maskAudit, .archiveLogs, .operationStep, .deliver, .countBacklog:
       return .cluster()
     }
     return CommandScope(items)
@@ -411,9 +409,7 @@ extension StateMachine {
     let index = try? scheduleIndex(text)
     let target = jobs.directory.target(of: index.map { schedules[$0].job } ?? .none)
     // Giving a schedule its own queue requires the same right as enqueuing into that queue.
-    let named =
-      index.map { [schedules[$0].options.queue, version.follows(.scheduleOptions) ? queue : ""] }
-      ?? []
+    let named = index.map { [schedules[$0].options.queue, queue] } ?? []
     return CommandScope(
       [Item(kind: .schedule, name: text, target: target)]
         + named.flatMap { running(target.name, in: $0).dropFirst() },

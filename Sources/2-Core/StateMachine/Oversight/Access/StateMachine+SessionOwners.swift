@@ -14,8 +14,7 @@ public enum SessionStanding: Hashable, Sendable {
 extension StateMachine {
   /// Returns `permitted` for a session that does not exist, because nothing can be done in it.
   public func standing(of principal: String, in session: RecordID) -> SessionStanding {
-    guard version.follows(.accessControl), let index = sessions.index(of: session),
-      sessions[index].principal != principal
+    guard let index = sessions.index(of: session), sessions[index].principal != principal
     else { return .permitted }
     if sessions[index].principal == BuiltInPrincipal.anonymous, mayHoldLeases(principal, index) {
       return .claimable
@@ -77,7 +76,6 @@ extension StateMachine {
       try check(job: followUp.job)
       if !followUp.queue.isEmpty { try check(job: followUp.job, in: followUp.queue) }
     }
-    guard version.follows(.flows) else { return }
     for item in flowItems(of: followUps.map(\.job), followUps.compactMap { $0.draft?.options.flow })
     {
       // A parent may run in a queue other than its job's queue.

@@ -7,7 +7,7 @@ extension StateMachine {
   /// Returns whether the command is an apply that changes nothing and needs only the viewer role. A
   /// narrowed viewer does not qualify, because validation would reveal hidden jobs and modules.
   func isReadOnlyCheck(_ command: Invocation, _ rights: AccessRights) throws(Refusal) -> Bool {
-    guard version.follows(.syncing), rights.hasEverywhere(.viewer) else { return false }
+    guard rights.hasEverywhere(.viewer) else { return false }
     let request: ApplyJobsRequest = try command.request()
     // The dry run of a principal that may apply jobs must fail if its apply would.
     return request.validateOnly && (request.compareOnly || !rights.mayApplyJobs)
@@ -16,7 +16,7 @@ extension StateMachine {
   /// Makes the check of a pull request fail if none of the owner's syncers could apply it.
   func checkAsSyncers(_ command: Invocation) throws(Refusal) {
     let request: ApplyJobsRequest = try command.request()
-    guard version.follows(.teams), !request.compareOnly else { return }
+    guard version.follows(settled: .teams), !request.compareOnly else { return }
     var first: Refusal?
     for binding in access.bindings
     where binding.grant.role == .syncer && binding.grant.owner == request.owner {
@@ -40,7 +40,6 @@ extension StateMachine {
   /// Returns whether the syncer role permits an apply. If not, the principal's other roles decide, and
   /// `scope` becomes what they must cover.
   func permitsSyncer(_ command: Invocation, in scope: inout CommandScope) throws(Refusal) -> Bool {
-    guard version.follows(.syncing) else { return false }
     let request: ApplyJobsRequest = try command.request()
     let rights = access.rights(of: command.principal)
     if rights.isSyncer {
@@ -93,8 +92,7 @@ extension StateMachine {
       return deny(.jobOutsideSet, .job, job.name)
     }
     if let job = prunedJobs(request).first(where: { !syncs(own, job: jobs[job: $0].name) }) {
-      let isShown =
-        version.follows(.teams) && rights.has(.viewer, over: target(ofJob: jobs[job: job].name))
+      let isShown = rights.has(.viewer, over: target(ofJob: jobs[job: job].name))
       return isShown ? deny(.moduleNotGranted, .job, jobs[job: job].name) : deny(nil, .job, "")
     }
     let confined =
@@ -117,8 +115,8 @@ extension StateMachine {
     let synced = Set(access.bindings.filter { $0.grant.role == .syncer }.map(\.grant.owner))
     return request.jobs.prefix(StateMachine.maxJobs).compactMap { job in
       let known = jobs.slot(named: job.name).map { jobs[job: $0].owner }
-      guard let owner = known ?? (version.follows(.teams) ? "" : nil), owner != request.owner,
-        !synced.isDisjoint(with: [owner, request.owner])
+      guard let owner = known ?? (version.follows(settled: .teams) ? "" : nil),
+        owner != request.owner, !synced.isDisjoint(with: [owner, request.owner])
       else { return nil }
       return CommandScope.Item(
         kind: .job, name: job.name,

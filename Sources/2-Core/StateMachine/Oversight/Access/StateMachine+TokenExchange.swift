@@ -19,16 +19,14 @@ extension StateMachine {
     else { throw .signIn(.issuerChanged) }
     let (user, groups) = (command.principal, access.bound(among: request.groups))
     try access.checkAdmission(of: user, issued: request.issued ?? .distantFuture)
-    if version.follows(.providerTimes),
-      access.isLocked(AccessTable.principal(ofAddress: request.displayName))
-    {
+    if access.isLocked(AccessTable.principal(ofAddress: request.displayName)) {
       throw .signIn(.lockedOut)
     }
     let earlier = access.tokens.filter { $0.principal == user && $0.signIn != nil }
     // After the loss of a group, an earlier ID token must not restore it. Its time is in whole seconds.
     let tokenTime = min(request.issued ?? request.fetched ?? time, time)
     let cutoff = tokenTime - .seconds(1)
-    if request.secretHash.isEmpty, version.follows(.people) {
+    if request.secretHash.isEmpty, version.follows(settled: .people) {
       try removeTokens(earlier, &output)
       if let index = access.identities.index(named: user) { forgetGroups(at: index, &output) }
       setRevocation(of: user, access.revocation(of: user)?.state ?? .readmitted, cutoff, &output)
@@ -63,18 +61,16 @@ extension StateMachine {
     try commit(change, &output)
     readmit(user, &output)
     let before = access.bound(among: access.identity(of: user)?.groups ?? [])
-    if version.follows(.people), cutoff > .epoch, !before.allSatisfy(groups.contains) {
+    if version.follows(settled: .people), cutoff > .epoch, !before.allSatisfy(groups.contains) {
       setRevocation(of: user, .readmitted, cutoff, &output)
     }
     var identity = IdentityRecord(
       id: token.id, name: user, displayName: request.displayName, groups: groups, signInTime: time)
-    if version.follows(.providerTimes) {
-      let (old, age) = (access.identity(of: user), time - tokenTime)
-      identity.tokenTime = max(tokenTime, min(old?.tokenTime ?? .epoch, time))
-      // A user can present an old token at any time, so only a fetched one shows the provider's habit.
-      let measured = age < .minutes(1) ? .zero : min(age - .seconds(2), .minutes(10))
-      identity.backdating = request.fetched == nil ? old?.backdating ?? .zero : measured
-    }
+    let (old, age) = (access.identity(of: user), time - tokenTime)
+    identity.tokenTime = max(tokenTime, min(old?.tokenTime ?? .epoch, time))
+    // A user can present an old token at any time, so only a fetched one shows the provider's habit.
+    let measured = age < .minutes(1) ? .zero : min(age - .seconds(2), .minutes(10))
+    identity.backdating = request.fetched == nil ? old?.backdating ?? .zero : measured
     forgetIdentity(of: user, &output)
     removeUnusedIdentities(&output)
     access.identities.insert(identity, &output)
@@ -97,7 +93,7 @@ extension StateMachine {
   private mutating func removeUnusedIdentities(_ output: inout ApplyOutput) {
     let all = access.identities.all
     let cutoff = all.count < StateMachine.maxSignIns ? time - StateMachine.identityAge : time
-    let keepsNames = version.follows(.people) && all.count < StateMachine.maxSignIns
+    let keepsNames = all.count < StateMachine.maxSignIns
     let old = all.indices.prefix { all[$0].signInTime <= cutoff }
       .filter { !keepsNames || !all[$0].groups.isEmpty }
     guard !old.isEmpty else { return }

@@ -57,7 +57,7 @@ extension StateMachine {
   mutating func renewToken(
     _ request: RenewTokenCommand, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    guard version.follows(.tokenRenewal), access.isDueForRenewal(request.secretHash, at: time),
+    guard access.isDueForRenewal(request.secretHash, at: time),
       var token = access.token(.token(request.secretHash))
     else { return .success([]) }
     token.end = time + token.lifetime

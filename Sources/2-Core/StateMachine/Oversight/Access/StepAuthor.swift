@@ -32,7 +32,7 @@ extension StateMachine {
     -> Boxed<StepAuthor>?
   {
     let known = job.flatMap { jobs[job: $0].stepAuthor }
-    guard version.follows(.rightsFollowWork), !principal.isEmpty,
+    guard version.follows(settled: .rightsFollowWork), !principal.isEmpty,
       new.steps.contains(where: \.runsJob)
     else { return known }
     let rights = access.rights(of: principal)

@@ -13,11 +13,10 @@ public struct AuditRecord: Hashable, Sendable {
   public var code = StatusCode.ok
   /// The raw value of a refusal's `Reason`, or `requested`.
   public var reason = ""
-  /// The request's `note` or `reason` field. Recorded from machine version 9 on.
+  /// The request's `note` or `reason` field.
   var note = ""
-  /// The email address or name of an issuer's user. Recorded from machine version 10 on.
+  /// The email address or name of an issuer's user.
   var displayName = ""
-  /// Recorded from machine version 11 on.
   var details: Boxed<AuditDetails>?
   /// The number of identical calls that this record represents.
   public var count: UInt64 = 1

@@ -22,7 +22,7 @@ extension StateMachine {
   mutating func recordAudit(_ command: AuditCommand) throws(Refusal) -> CommandOutcome {
     guard entry.audit.hasRoom(for: command.records.count) else { throw .entryFull }
     for record in command.records {
-      if version.follows(.backupTime), record.method == AuditRecord.backupSent.method {
+      if record.method == AuditRecord.backupSent.method {
         lastBackup = time
       } else {
         entry.audit.add(record)
@@ -33,7 +33,6 @@ extension StateMachine {
 
   /// Returns the principal's own explanation for a change.
   func auditNote(of command: Invocation) throws(Refusal) -> String {
-    guard version.follows(.auditNotes) else { return "" }
     let note: String =
       switch command.kind {
       case .approveExecution: try (command.request() as ApproveExecutionRequest).note
@@ -41,16 +40,14 @@ extension StateMachine {
       case .cancelExecution: try (command.request() as CancelExecutionRequest).reason
       case .abandonExecution: try (command.request() as AbandonExecutionRequest).reason
       case .startCancel: try command.decode(StartOperationCommand.init).spec.reason
-      case .requeue where version.follows(.sixRules):
-        try command.decode(RequeueCommand.init).options?.note ?? ""
+      case .requeue: try command.decode(RequeueCommand.init).options?.note ?? ""
       case .closeSession: try (command.request() as CloseSessionRequest).reason
       case .drainHost: try (command.request() as DrainHostRequest).note
       case .drainWorker: try (command.request() as DrainWorkerRequest).note
       case .disableJob: try (command.request() as DisableJobRequest).note
       case .renameJob: "new_name=\(try (command.request() as RenameJobRequest).newName)"
       case .rollbackJob: "version=\(try JobRollback(command).restored)"
-      case .applyJobs where version.follows(.auditValues):
-        try (command.request() as ApplyJobsRequest).commit
+      case .applyJobs: try (command.request() as ApplyJobsRequest).commit
       case .disableModule: try (command.request() as DisableModuleRequest).note
       case .pauseSchedule: try (command.request() as PauseScheduleRequest).note
       case .pauseQueue: try (command.request() as PauseQueueRequest).note
@@ -73,9 +70,9 @@ extension StateMachine {
       let id = RecordID(index: entry.index, position: UInt16(index))
       var pending: Bytes?
       if var details = record.details?.value, !details.revision.isEmpty {
-        pending = version.follows(.maskedAuditRecords) ? record.encoded() : MaskAuditCommand.mark
+        pending = record.encoded()
         (details.revision, details.schemas) = ([], [])
-        if version.follows(.maskedAuditRecords) { record.details = Boxed(details) }
+        record.details = Boxed(details)
       }
       output.insert(Keys.key(.audit, id), record.encoded())
       if let pending { output.insert(Keys.key(.unmaskedAudit, id), pending) }

@@ -29,8 +29,7 @@ extension StateMachine {
   @inline(never)
   func auditStart(of command: Invocation) -> AuditStart? {
     let values = command.item.auditValues
-    guard version.follows(.auditValues),
-      !command.kind.has(.floods) || command.kind == .executeJob || !values.isEmpty
+    guard !command.kind.has(.floods) || command.kind == .executeJob || !values.isEmpty
     else { return nil }
     var start = AuditStart(details: AuditDetails(values: values), position: entry.position)
     var slots: [Int32] = []

@@ -12,8 +12,7 @@ extension StateMachine {
   func subject(_ request: FreezeRequest) -> String {
     let scope = request.scope == .queues ? "queues" : request.scope == .schedules ? "schedules" : ""
     let duration = request.untilTime.map { " for=\($0.seconds - time.seconds)s" } ?? ""
-    let other =
-      request.scope == .modules && version.follows(.partialFreezes) ? "modules" : "everything"
+    let other = request.scope == .modules ? "modules" : "everything"
     let filter = request.filter.isEmpty ? "" : " \(request.filter.prefix(bytes: 256))"
     return "scope=\(scope.isEmpty ? other : scope)\(duration)\(filter)"
   }

@@ -9,10 +9,10 @@ public struct ClusterFinding: Hashable, Sendable {
   public var isSevere: Bool
   public var message: String
   public var nextStep: String
-  /// When the newest event or call was lost. From machine version 12 on.
+  /// When the newest event or call was lost.
   public var lastLoss: Instant?
-  /// Since when the problem has been absent, so that a new leader need not wait again before it ends the
-  /// finding. From machine version 12 on.
+  /// Since when the problem has been absent, so that a new leader need not wait again before it
+  /// ends the finding.
   var goneSince: Instant?
 
   /// Identifies the problem while its wording and severity change.

@@ -48,10 +48,7 @@ public struct ClusterMonitor: Sendable {
     func isMeasurable(_ finding: ClusterFinding) -> Bool {
       !isClockWrong || !ClusterMonitor.timedChecks.contains(finding.check)
     }
-    var current = machine.observations(adding: observed, at: now)
-    for index in current.indices where !machine.version.follows(.leaderDecidesAlerts) {
-      current[index].finding.lastLoss = nil
-    }
+    let current = machine.observations(adding: observed, at: now)
     command.raised = raised(among: current.filter { isMeasurable($0.finding) }, stored, at: now)
     let keys = Set(current.map(\.finding.key))
     let absent = stored.filter {
@@ -61,7 +58,7 @@ public struct ClusterMonitor: Sendable {
     for var finding in absent where finding.goneSince == nil && !command.ended.contains(finding.key)
     {
       finding.goneSince = now
-      if machine.version.follows(.leaderDecidesAlerts) { command.raised.append(finding) }
+      command.raised.append(finding)
     }
     if machine.hasOperators {
       unrecorded = []

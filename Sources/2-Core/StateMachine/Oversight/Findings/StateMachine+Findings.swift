@@ -10,7 +10,7 @@ struct FindingObservation {
 
 extension StateMachine {
   /// Whether anybody is notified of the cluster's own problems.
-  public var hasOperators: Bool { version.follows(.operators) && notificationState.coversAllJobs }
+  public var hasOperators: Bool { notificationState.coversAllJobs }
 
   /// The operators' email addresses and webhook channels.
   public var operatorRecipients: [String] { notificationState.operators }
@@ -30,7 +30,6 @@ extension StateMachine {
   mutating func recordFindings(_ command: RecordFindingsCommand, _ output: inout ApplyOutput)
     -> CommandOutcome
   {
-    guard version.follows(.operators) else { return .success([]) }
     for key in command.ended { endFinding(key: key, &output) }
     for finding in command.raised { raise(finding, &output) }
     return .success([])

@@ -149,7 +149,7 @@ extension StateMachine {
     guard !due.isEmpty else { return [] }
     let connected = Set(sessions.sessions.map(\.principal))
     return due.sorted { ($0.end, $0.id) < ($1.end, $1.id) }.compactMap { token in
-      let isRenewable = version.follows(.tokenRenewal) && access.isRenewable(token, at: now)
+      let isRenewable = access.isRenewable(token, at: now)
       let isBeingRenewed = isRenewable && connected.contains(token.principal)
       guard needsAlert(token, isBeingRenewed: isBeingRenewed) else { return nil }
       return AlertReport.ExpiringToken(

@@ -26,11 +26,6 @@ struct HealthReader {
 
   mutating func job(_ slot: Int32, in machine: StateMachine, _ visibility: Visibility) -> Job {
     var job = Rendering.job(machine, slot)
-    // Clients send whole jobs back, and a leader of release 0.3.0 rejects fields that it does not know.
-    guard machine.version.follows(.jobHealth) else {
-      job.warningDetails = []
-      return job
-    }
     job.health = Rendering.health(
       machine, of: slot, problems(of: slot, in: machine).first, visibility)
     return job

@@ -23,7 +23,7 @@ struct LastFailure: Hashable, Sendable {
   /// Set if the job has failed only as a part of other jobs' flows since its last success.
   var incident: FlowIncident?
 
-  /// The host whose absence alone has failed a run on several hosts, from machine version 11 on.
+  /// The host whose absence alone has failed a run on several hosts.
   var absentHost: String? { attempt == 0 && !host.isEmpty ? host : nil }
 
   init(_ ended: FinishedExecution, attempt: UInt16, host: String) {

@@ -1,8 +1,8 @@
 import Messages
 import Units
 
-/// Checks a job's health, from machine version 10 on. The current problems are compared with what each
-/// recipient has already been sent, so it does not matter what triggered a check or how often it runs.
+/// Checks a job's health. The current problems are compared with what each recipient has already
+/// been sent, so it does not matter what triggered a check or how often it runs.
 extension StateMachine {
   /// The maximum interval between checks of a job with a flow, because a flow's members change
   /// without touching its job.
@@ -37,7 +37,7 @@ extension StateMachine {
   ) {
     let id = jobs[job: job].id
     var next = Instant.distantFuture
-    if let limit = policy.successWithin, !version.follows(.watchdog) {
+    if let limit = policy.successWithin, !version.follows(settled: .watchdog) {
       // A pause excuses a missing success only once. Otherwise a daily freeze would hide the
       // problem forever.
       var watch = notificationState.watches[id]
@@ -63,13 +63,7 @@ extension StateMachine {
       addEvent(for: notification, run)
       recover(job, with: notification, policy, &output)
     }
-    if version.follows(.leaderDecidesAlerts) {
-      noteProblems(due, among: all, of: job, after: ended, &output)
-    } else if version.follows(.incidents) {
-      next = min(next, reportInVersion11(due, among: all, of: job, policy, after: ended, &output))
-    } else {
-      next = min(next, reportInVersion10(due, of: job, policy, after: ended, &output))
-    }
+    noteProblems(due, among: all, of: job, after: ended, &output)
     for problem in all where problem.notifyTime > time { next = min(next, problem.notifyTime) }
     if jobs[job: job].live > 0 { next = min(next, time + checkInterval(of: job, policy)) }
     watch = notificationState.watches[id]
@@ -85,9 +79,7 @@ extension StateMachine {
     notification.execution = problem.message.execution
     if problem.reason == .lastRunFailed {
       notificationState.watches[jobs[job: job].id].failure?.describe(in: &notification)
-      if version.follows(.incidents), let flow = problem.flow {
-        notification.health?.execution = flow.text
-      }
+      if let flow = problem.flow { notification.health?.execution = flow.text }
     } else if problem.state == .stuck {
       (notification.reason, notification.limit) = ("WAITING", problem.notifyTime - problem.since)
     }
@@ -130,7 +122,7 @@ extension StateMachine {
         let isCounted = schedule != .none && policy?.afterFailures ?? 0 > 1
         if failure == nil {
           watch.failedSchedules.removeAll { $0 == schedule }
-        } else if version.follows(.incidents), isCounted, jobs[job: job].schedules.count > 1 {
+        } else if isCounted, jobs[job: job].schedules.count > 1 {
           watch.failedSchedules = watch.failedSchedules.suffix(Self.maxCountedFailures) + [schedule]
         }
       }
@@ -154,26 +146,16 @@ extension StateMachine {
     guard ended.last.logged > 0, !ended.last.details.hasNoOutput, ended.state != .cancelled else {
       return
     }
-    if ended.state.isFailure, version.follows(.incidents) {
+    if ended.state.isFailure {
       guard silenceEnd(job: ended.job, host: host(of: ended.last)) == nil else { return }
       // The output of a job that is known to fail is sent with the messages of its incident.
       // A relapse of a flapping job may end before the next of them, so its output cannot wait.
-      if version.follows(.leaderDecidesAlerts) {
-        let isAlerted = notificationState.watches[ended.job].alerts.contains(.failed)
-        if isAlerted, !watch.alerts.contains(.failed) {
-          let notification = outputNotification(of: execution, ended)
-          changeFacts(of: ended.job, &output) { source, _ in source.add(.output, notification) }
-        }
-        let informed = isAlerted ? recipients(of: job, policy) { $0.includes(.failed) } : []
-        return sendOutput(of: execution, ended, policy, except: informed, &output)
+      let isAlerted = notificationState.watches[ended.job].alerts.contains(.failed)
+      if isAlerted, !watch.alerts.contains(.failed) {
+        let notification = outputNotification(of: execution, ended)
+        changeFacts(of: ended.job, &output) { source, _ in source.add(.output, notification) }
       }
-      let deliveries = notificationState.incidents.sources[ended.job]?.deliveries ?? []
-      let covered = deliveries.filter {
-        $0.kind == .failed && ($0.sent == time || isAcknowledged($0))
-      }
-      let informed = recipients(of: job, policy) { $0.includes(.failed) }.filter {
-        watch.alerts.contains(.failed) || covered.map(\.recipient).contains($0)
-      }
+      let informed = isAlerted ? recipients(of: job, policy) { $0.includes(.failed) } : []
       return sendOutput(of: execution, ended, policy, except: informed, &output)
     }
     // The notification of a new failure already includes the log.
@@ -186,7 +168,7 @@ extension StateMachine {
   /// A run does not show that the job works again if it has skipped its work, or if it belongs to a
   /// backfill that still has failed runs.
   private func isInconclusive(_ execution: LiveExecution, _ ended: FinishedExecution) -> Bool {
-    SkippedWork.isReported(by: ended) && version.follows(.omittedWork)
+    SkippedWork.isReported(by: ended) && version.follows(settled: .omittedWork)
       || execution.isOfBackfill && ended.state == .completed && leavesFailedRuns(execution)
   }
 
@@ -201,12 +183,12 @@ extension StateMachine {
       return part.failure
     }
     var failure = LastFailure(ended, attempt: execution.attempt, host: host(of: ended.last))
-    if version.follows(.importAdvice), ended.last.outcome == .lost, failure.error.isEmpty {
+    if ended.last.outcome == .lost, failure.error.isEmpty {
       failure.error = ended.last.details.reason
     }
     failure.isExcused = ended.state == .expired && isStopped(execution.job, in: execution.queue)
-    if version.follows(.incidents), failure.attempt == 0, let flow = ended.flow?.value,
-      flow.kind == .hosts, flow.failed.isEmpty, let host = flow.away.first
+    if failure.attempt == 0, let flow = ended.flow?.value, flow.kind == .hosts, flow.failed.isEmpty,
+      let host = flow.away.first
     {
       failure.host = flow.away.first { silenceEnd(host: $0) == nil } ?? host
     }
@@ -216,7 +198,7 @@ extension StateMachine {
   /// Also asks the recipients of a flow to approve one of its steps, because the flow cannot
   /// continue without the approval.
   mutating func notifyFlow(ofApproval step: LiveExecution, _ output: inout ApplyOutput) {
-    guard version.follows(.approvalsOfParts), let parent = step.options.flow?.parent,
+    guard let parent = step.options.flow?.parent,
       let top = flows[parent].flatMap({ executions.slot(of: $0.source.top) }),
       let policy = notifyPolicy(of: executions[top].job)
     else { return }
@@ -253,7 +235,8 @@ extension StateMachine {
     if watch.alerts.isEmpty { watch.lastNotified = .epoch }
     notificationState.watches.set(watch, of: ended.job, &output)
     guard !over.isEmpty else {
-      if version.follows(.incidents), ended.state == .cancelled || isInconclusive(execution, ended)
+      if version.follows(settled: .incidents),
+        ended.state == .cancelled || isInconclusive(execution, ended)
       {
         checkSoon(execution.job, &output)
       }
@@ -263,9 +246,6 @@ extension StateMachine {
     var notification = JobNotice(kind: .recovered, host: host(of: ended.last))
     address(&notification, from: execution.job, execution)
     if watch.alerts.isEmpty { addEvent(for: notification, execution) }
-    guard version.follows(.incidents) else {
-      return recoverInVersion10(execution.job, from: over, with: notification, policy, &output)
-    }
     recover(execution.job, with: notification, policy, &output)
   }
 

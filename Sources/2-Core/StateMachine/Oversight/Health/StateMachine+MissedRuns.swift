@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// Counts the scheduled runs that were missed unintentionally, from machine version 10 on.
+/// Counts the scheduled runs that were missed unintentionally.
 extension StateMachine {
   /// The maximum number of a job's schedules that are tracked separately. Any others are counted
   /// with the last one.
@@ -13,7 +13,8 @@ extension StateMachine {
     _ output: inout ApplyOutput
   ) {
     if mutations.contains(.ignoresSkips), cause == .overlap { return }
-    guard version.follows(.jobHealth), count > 0, let job = jobs.slot(of: schedules[position].job)
+    guard version.follows(settled: .jobHealth), count > 0,
+      let job = jobs.slot(of: schedules[position].job)
     else { return }
     let other = obstacle(toSchedule: position).flatMap { parentExecution(of: $0.id) }
     let queue = other?.queue ?? jobs[version: jobs[job: job].current].queue
@@ -40,7 +41,7 @@ extension StateMachine {
     let isDropped = cause == .queueFull || cause == .missed && !isMadeUp
     let gap = other.map { time - blockingSince($0) } ?? .zero
     var cause = cause
-    if cause == .overlap, version.follows(.lateRunsEndMisses) {
+    if cause == .overlap, version.follows(settled: .lateRunsEndMisses) {
       if before.cause == .missed, before.recentCount == 0, before.count > count {
         cause = .missed
       } else if schedules[position].overlap == .skip, other.map(hasStarted) == false {
@@ -62,7 +63,7 @@ extension StateMachine {
 
   /// Returns whether a run has started, and is still within its job's `longer_than`.
   private func isWithinAllowedTime(_ live: LiveExecution) -> Bool {
-    guard version.follows(.allowedRunsExcuseSkips), executions.slot(of: live.id) != nil,
+    guard version.follows(settled: .allowedRunsExcuseSkips), executions.slot(of: live.id) != nil,
       hasStarted(live), let limit = ownNotifyPolicy(of: live.job)?.longerThan
     else { return false }
     // Retries do not extend the allowed time.
@@ -72,7 +73,7 @@ extension StateMachine {
 
   /// Returns since when a run has blocked its schedule without being held back by a window or a stop.
   private func blockingSince(_ live: LiveExecution) -> Instant {
-    guard version.follows(.heldRunsAreNotOverdue) else { return live.created }
+    guard version.follows(settled: .heldRunsAreNotOverdue) else { return live.created }
     let resumed = lastResumption(of: live.job, in: live.queue)
     // An attempt that was already running was not held back.
     return max(live.created, live.phase == .running ? min(resumed, live.granted) : resumed)
@@ -91,7 +92,7 @@ extension StateMachine {
   /// Returns why the schedule's previous run counts as missed now that another one is due, or nil
   /// if it does not. Call it before the overlap policy is applied.
   func causeOfDelay(at index: Int) -> MissedRuns.Cause? {
-    guard version.follows(.jobHealth) else { return nil }
+    guard version.follows(settled: .jobHealth) else { return nil }
     switch schedules[index].overlap {
     case .allow:
       guard let slot = executions.slot(of: schedules[index].lastExecution) else { return nil }
@@ -108,7 +109,7 @@ extension StateMachine {
   /// Returns whether a run that is created now has already exceeded the start limit that its job sets.
   /// Such a run may start at once, so the check of waiting runs would never see it.
   func isLate(_ due: Instant, _ index: Int) -> Bool {
-    guard version.follows(.lateRunsAreReported), due > schedules[index].madeUpThrough,
+    guard version.follows(settled: .lateRunsAreReported), due > schedules[index].madeUpThrough,
       let job = jobs.slot(of: schedules[index].job),
       let limit = ownNotifyPolicy(of: job)?.startWithin
     else { return false }
@@ -140,7 +141,7 @@ extension StateMachine {
         return (obstacle(toSchedule: index)?.id ?? ended.id) == ended.id ? nil : misses
       }
       if misses.cause == .waiting, schedules[index].overlap == .skip,
-        version.follows(.lateRunsEndMisses)
+        version.follows(settled: .lateRunsEndMisses)
       {
         return nil
       }

@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// Detects work that is left undone although no run has failed, from machine version 11 on.
+/// Detects work that is left undone although no run has failed.
 extension StateMachine {
   /// How long a job may skip its work, unless it sets `success_within`.
   private static let maxSkippedTime = TimeSpan.hours(7 * 24)
@@ -70,7 +70,7 @@ extension StateMachine {
     _ members: [FlowMember], of slot: Int32, _ source: Flow.Source, _ output: inout ApplyOutput
   ) {
     let live = executions[slot]
-    guard version.follows(.omittedWork), expectsAllHosts(live.job) else { return }
+    guard version.follows(settled: .omittedWork), expectsAllHosts(live.job) else { return }
     // A requeue keeps its completed hosts as members, but does not run on them.
     let covered = Set(members.filter { !$0.hasCompleted }.map { Bytes($0.name.utf8) })
     var leftOut = flows.leftOut[jobs[job: live.job].id].filter { !covered.contains($0.name) }

@@ -25,7 +25,7 @@ extension StateMachine {
       found += problemsOfRuns(of: job, &reader) + problemsOfWaits(of: job, &reader)
     }
     found += problemsOfDuplicates(of: job)
-    if version.follows(.watchdog) { addVerdict(of: job, at: reader.now, to: &found) }
+    if version.follows(settled: .watchdog) { addVerdict(of: job, at: reader.now, to: &found) }
     if isWatched(job: job) { for index in found.indices { found[index].isWatched = true } }
     guard found.count > 1 else { return found }
     found.sort { ($0.rank, $0.begins, $0.execution) < ($1.rank, $1.begins, $1.execution) }
@@ -47,8 +47,9 @@ extension StateMachine {
       let part = watch.failure?.part ?? .none
       // A flow that allows the failure completes, so its requeue would repeat every step.
       let outer = watch.failure?.incident.flatMap { $0.isAllowed ? nil : $0.run }
-      let threshold = version.follows(.incidents) ? ownNotifyPolicy(of: job)?.afterFailures ?? 0 : 0
-      let isHostAbsent = version.follows(.incidents) && watch.failure?.absentHost != nil
+      let threshold =
+        version.follows(settled: .incidents) ? ownNotifyPolicy(of: job)?.afterFailures ?? 0 : 0
+      let isHostAbsent = version.follows(settled: .incidents) && watch.failure?.absentHost != nil
       let ofSchedule = watch.failedSchedules.count { $0 == watch.failedSchedules.last }
       let isTolerated =
         max(statistics.history.failures, UInt64(ofSchedule), 1) < threshold
@@ -70,14 +71,14 @@ extension StateMachine {
       let other = misses.isRecentlyOverdue ? index.flatMap { obstacle(toSchedule: $0)?.id } : nil
       let slot = other.flatMap(firstLiveSlot(under:))
       let blocking = slot.map { executions[$0].id }
-      let name = version.follows(.missesNameSchedule) ? index.map { schedules[$0].name } : nil
+      let name = index.map { schedules[$0].name }
       found.append(
         JobProblem(
           reason: .runsSkipped, since: misses.since, execution: blocking ?? .none,
           count: misses.count, detail: misses.cause.name, host: slot.map(hostLabel(of:)) ?? "",
           subject: name ?? ""))
     }
-    if !version.follows(.watchdog), let limit = ownNotifyPolicy(of: job)?.successWithin,
+    if !version.follows(settled: .watchdog), let limit = ownNotifyPolicy(of: job)?.successWithin,
       let since = successExpectedSince(of: job, within: limit, at: now)
     {
       found.append(
@@ -90,7 +91,7 @@ extension StateMachine {
   /// daemon never completes, so no success would end the failure that each shutdown causes.
   func revival(of job: Int32, at now: Instant) -> LiveExecution? {
     let isAtBoot = jobs[version: jobs[job: job].current].definition.message.atBoot
-    guard isAtBoot, version.follows(.incidents) else { return nil }
+    guard isAtBoot, version.follows(settled: .incidents) else { return nil }
     let host = notificationState.watches[jobs[job: job].id].failure?.host
     let failed = jobs[job: job].counts.statistics.lastFailure.execution
     var work = 0
@@ -280,9 +281,7 @@ extension StateMachine {
     let hasWorker = live.isReady ? reader.hasWorker(for: slot, in: self) : !waitsForHost(live)
     if hasWorker {
       problem.since = max(problem.since, reader.order.excusedUntil(slot, in: self))
-    } else if version.follows(.importAdvice),
-      jobs[version: live.version].definition.policy.isImported
-    {
+    } else if jobs[version: live.version].definition.policy.isImported {
       problem.detail = "IMPORT"
     }
     let limit = hasWorker ? policy.startWithin ?? StateMachine.usualWaitLimit : .zero

@@ -71,7 +71,7 @@ struct AlertDelivery: Hashable, Sendable {
     case update
     case urgent
     case afterSilence
-    /// Like `update`, but an acknowledgement does not hold it back. From machine version 12 on.
+    /// Like `update`, but an acknowledgement does not hold it back.
     case news
   }
 
@@ -103,7 +103,7 @@ struct AlertSource: Hashable, Sendable {
   /// The notification for the deliveries that are recovering.
   var recovery: JobNotice?
   var finding: ClusterFinding?
-  /// What has happened since the leader's last decision, oldest first. From machine version 12 on.
+  /// What has happened since the leader's last decision, oldest first.
   var facts: [AlertFact] = []
   /// The leader's `AlertNotes`, which apply does not read.
   var notes = Bytes()

@@ -49,9 +49,6 @@ extension StateMachine {
 
   /// Records all hosts or steps that have failed, because an alert describes only the first of them.
   mutating func noteFailedMembers(of flow: FlowEnd, job: Int32, _ output: inout ApplyOutput) {
-    guard version.follows(.leaderDecidesAlerts) else {
-      return noteFailedMembersInVersion11(of: flow, job: job, &output)
-    }
     let id = jobs[job: job].id
     guard flow.kind == .hosts || flow.kind == .steps,
       notificationState.incidents.undecided.contains(id)
@@ -68,9 +65,6 @@ extension StateMachine {
   mutating func recover(
     _ job: Int32, with notification: JobNotice, _ policy: NotifyPolicy, _ output: inout ApplyOutput
   ) {
-    guard version.follows(.leaderDecidesAlerts) else {
-      return recoverInVersion11(job, with: notification, policy, &output)
-    }
     let id = jobs[job: job].id
     guard notificationState.incidents.sources[id] != nil else { return }
     let lasting = notificationState.watches[id].alerts.map { UInt8(clamping: $0.rawValue) }
@@ -83,9 +77,6 @@ extension StateMachine {
   /// Keeps what the leader needs to know of a job that is being removed. A one-off job is removed as soon
   /// as it has failed, which is no news.
   mutating func closeAlerts(ofRemoved job: Int32, _ output: inout ApplyOutput) {
-    guard version.follows(.leaderDecidesAlerts) else {
-      return closeAlertsInVersion11(ofRemoved: job, &output)
-    }
     guard notificationState.incidents.sources[jobs[job: job].id] != nil,
       let policy = notifyPolicy(of: job)
     else { return }
@@ -101,9 +92,7 @@ extension StateMachine {
   /// Stores the leader's decisions, unless something that they would overwrite has changed since. The
   /// facts then remain, and the leader decides again.
   mutating func record(_ decisions: AlertDecisions, _ output: inout ApplyOutput) -> CommandOutcome {
-    guard version.follows(.leaderDecidesAlerts), heldSince == nil,
-      decisions.basis == basis(of: decisions)
-    else { return .success([]) }
+    guard heldSince == nil, decisions.basis == basis(of: decisions) else { return .success([]) }
     for (id, decided) in decisions.sources {
       var source = notificationState.incidents.sources[id] ?? AlertSource()
       source.deliveries = decided.deliveries

@@ -21,8 +21,6 @@ struct IncidentAlert {
   var isSilenced = false
   /// Whether the next run can escape the silence by failing on another host.
   var canLeaveSilence = false
-  /// When the cause began. Only a finding that was absent for at least a day sets it.
-  var causeStart: Instant?
 }
 
 /// The recipients and reminder settings of a job or a finding.

@@ -11,14 +11,6 @@ extension StateMachine {
     return notificationState.operators.filter { !isUnreachable($0, forJob: id) }
   }
 
-  /// Returns the recipients of a job's recoveries, including the operators who may have substituted.
-  /// A recovery is sent only to those who got the alert.
-  func recoveryRecipients(of job: Int32, _ policy: NotifyPolicy) -> [String] {
-    let own = recipients(of: job, policy) { _ in true }
-    return recipients(of: job, policy) { $0.includes(.recovered) }
-      + notificationState.operators.filter { !own.contains($0) }
-  }
-
   /// Checks the jobs whose alerts a recipient has not received. O(the recipient's notifications).
   mutating func escalateAlerts(of recipient: String, _ output: inout ApplyOutput) {
     guard hasDeliveryFinding(recipient),

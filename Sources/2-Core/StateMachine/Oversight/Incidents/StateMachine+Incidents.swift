@@ -73,8 +73,7 @@ extension StateMachine {
     if let job { checkSoon(job, &output) }
     guard !host.isEmpty else { return }
     checkSoon(sources: notificationState.incidents.sources.keys, &output)
-    guard silenceEnd(host: host) == nil, !isMaintenance || !version.follows(.leaderDecidesAlerts)
-    else { return }
+    guard silenceEnd(host: host) == nil, !isMaintenance else { return }
     // A known failure can move between hosts, so only now is it clear that it has outlasted the silence.
     let failing = notificationState.incidents.sources.filter {
       notificationState.watches[$0.key].failure?.host == host
@@ -121,7 +120,6 @@ extension StateMachine {
 
   /// Opens a finding, or replaces its text.
   mutating func raise(_ finding: ClusterFinding, _ output: inout ApplyOutput) {
-    guard version.follows(.leaderDecidesAlerts) else { return raiseInVersion11(finding, &output) }
     let id = IncidentID(finding.key)
     changeFacts(of: id.findingID, &output) { source, machine in
       if source.open.isEmpty { source.add(.begun, machine.notification(.cluster, about: finding)) }
@@ -139,9 +137,6 @@ extension StateMachine {
   }
 
   mutating func endFinding(key: String, _ output: inout ApplyOutput) {
-    guard version.follows(.leaderDecidesAlerts) else {
-      return endFindingInVersion11(key: key, &output)
-    }
     let id = IncidentID(key).findingID
     guard let finding = notificationState.incidents.openFindings[id] else { return }
     changeFacts(of: id, &output) { source, machine in
@@ -153,7 +148,6 @@ extension StateMachine {
 
   /// Has the leader review an open or ended finding.
   mutating func check(_ finding: ClusterFinding, _ output: inout ApplyOutput) {
-    guard version.follows(.leaderDecidesAlerts) else { return checkInVersion11(finding, &output) }
     let id = IncidentID(finding.key).findingID
     changeFacts(of: id, &output) { source, machine in
       source.noteCheck(due: source.open.map { _ in machine.notification(.cluster, about: finding) })

@@ -5,7 +5,7 @@ import Units
 extension StateMachine {
   /// Remembers a run that a user has started, because a live execution does not store its origin.
   mutating func noteManualRun(_ run: RecordID, of job: Int32, _ output: inout ApplyOutput) {
-    guard version.follows(.incidents), notifyPolicy(of: job) != nil else { return }
+    guard notifyPolicy(of: job) != nil else { return }
     var watch = notificationState.watches[jobs[job: job].id]
     watch.manualRuns = Array((watch.manualRuns + [run]).suffix(JobHistory.maxRuns))
     notificationState.watches.set(watch, of: jobs[job: job].id, &output)

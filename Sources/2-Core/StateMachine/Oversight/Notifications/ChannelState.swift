@@ -11,10 +11,8 @@ struct ChannelState: StoredResource {
   private static let maxTemplateBytes = 16 << 10
   private static let fields = [
     "description", "addresses", "url", "url_secret", "format", "signing_secret", "all_jobs",
-    "modules", "on",
+    "modules", "on", "headers", "header_secrets", "body_template", "separate",
   ]
-  /// The fields that were added in machine version 10.
-  private static let newerFields = ["headers", "header_secrets", "body_template", "separate"]
 
   var id = RecordID.none
   var message = NoticeChannel()
@@ -33,11 +31,9 @@ struct ChannelState: StoredResource {
   func encoded() -> Bytes { message.encoded() }
 
   /// Updates the fields in `mask`, and validates the result. An empty mask replaces all fields.
-  mutating func merge(_ new: NoticeChannel, mask: [String], at version: UInt32) throws(Refusal) {
-    let fields =
-      ChannelState.fields + (version.follows(.notificationOptions) ? ChannelState.newerFields : [])
-    for path in mask.isEmpty ? fields : mask {
-      guard fields.contains(path) else { throw .notUpdatable(.noticeChannel, path: path) }
+  mutating func merge(_ new: NoticeChannel, mask: [String]) throws(Refusal) {
+    for path in mask.isEmpty ? Self.fields : mask {
+      guard Self.fields.contains(path) else { throw .notUpdatable(.noticeChannel, path: path) }
       switch path {
       case "description": message.description = new.description
       case "addresses": message.addresses = new.addresses
@@ -61,9 +57,7 @@ struct ChannelState: StoredResource {
     try NotifyCheck.check(
       list: message.modules, "channel.modules", maxCount: ChannelState.maxModules,
       Names.refuse(_:_:))
-    try NotifyCheck.check(
-      kinds: message.on, "channel.on", through: version.follows(.incidents) ? .cluster : .workerLost
-    )
+    try NotifyCheck.check(kinds: message.on, "channel.on", through: .cluster)
     if message.allJobs, !message.modules.isEmpty {
       throw .exclusive("channel.modules", other: "all_jobs")
     }

@@ -4,11 +4,8 @@ public import Units
 extension NoticeSettings {
   private static let fields = [
     "smtp_url", "sender", "smtp_user", "smtp_password_secret", "allowed_hosts", "console_url",
-    "digest_window", "allow_plaintext", "trusted_certificates", "proxy", "timeout",
-  ]
-  /// The fields that were added in machine version 10.
-  private static let newerFields = [
-    "mail_domain", "heartbeat_url", "heartbeat_url_secret", "heartbeat_interval",
+    "digest_window", "allow_plaintext", "trusted_certificates", "proxy", "timeout", "mail_domain",
+    "heartbeat_url", "heartbeat_url_secret", "heartbeat_interval", "operators", "weekly_summary",
   ]
 
   var window: TimeSpan { digestWindow ?? .minutes(1) }
@@ -25,12 +22,7 @@ extension NoticeSettings {
   /// Updates the fields in `mask`, and validates the result. An empty mask replaces all fields.
   /// `Services` checks the syntax of URLs and hosts.
   mutating func merge(_ new: NoticeSettings, mask: [String], at version: UInt32) throws(Refusal) {
-    let fields =
-      NoticeSettings.fields
-      + (version.follows(.notificationOptions) ? NoticeSettings.newerFields : [])
-      + (version.follows(.operators) ? ["operators"] : [])
-      + (version.follows(.leaderDecidesAlerts) ? ["weekly_summary"] : [])
-      + (version.follows(.reachableRecipients) ? ["no_operators"] : [])
+    let fields = Self.fields + (version.follows(.reachableRecipients) ? ["no_operators"] : [])
     let (heartbeat, hadNoOperators) = ((heartbeatUrl, heartbeatUrlSecret), noOperators)
     for path in mask.isEmpty ? fields : mask {
       guard fields.contains(path) else { throw .unknownMember("update_mask", allowed: fields) }

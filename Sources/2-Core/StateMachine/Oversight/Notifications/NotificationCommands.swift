@@ -21,9 +21,9 @@ public struct SealNotificationsCommand: Hashable, Sendable {
     public var waitReason = ""
     public var log: Bytes = []
     public var logPart = LogPart.end
-    /// What changed before a failure, with secrets masked. From machine version 10 on.
+    /// What changed before a failure, with secrets masked.
     public var changes: ExecutionChanges?
-    /// The next step, if the usual one would be refused. From machine version 12 on.
+    /// The next step, if the usual one would be refused.
     public var nextStep = ""
   }
 
@@ -38,7 +38,7 @@ public struct SealNotificationsCommand: Hashable, Sendable {
     public var zone = ""
     /// Whether the definition is newer than the one that ran.
     public var isEdited = false
-    /// What remains to be done after a recovery. From machine version 12 on.
+    /// What remains to be done after a recovery.
     public var nextStep = ""
   }
 
@@ -49,12 +49,10 @@ public struct SealNotificationsCommand: Hashable, Sendable {
   public var consoleURL = ""
   public var details: [Detail] = []
 
-  // The following fields, and `Detail.logPart`, exist from machine version 10 on.
   /// The serial number of the only notification to seal, or 0 for a digest.
   var single: UInt64 = 0
   public var jobs: [JobDetail] = []
-  /// The newest notification for which the leader has gathered details, or 0 for any. From machine
-  /// version 12 on.
+  /// The newest notification for which the leader has gathered details, or 0 for any.
   var lastPlanned: UInt64 = 0
 
   init(recipient: String) { self.recipient = recipient }
@@ -181,7 +179,7 @@ public struct RecordHeartbeatCommand: Hashable, Sendable {
   var settingsVersion: UInt64
   /// The error, or empty if the request succeeded.
   var error: String
-  /// The reason why no request was made, or empty if one was. From machine version 11 on.
+  /// The reason why no request was made, or empty if one was.
   public var withheldReason = ""
 
   public init(settingsVersion: UInt64, error: String) {

@@ -8,11 +8,6 @@ enum NotifyCheck {
   static let maxLimit = TimeSpan.hours(24 * 400)
 
   static func check(_ policy: NotifyPolicy?, _ field: String) throws(Refusal) {
-    try check(policy, field, at: VersionRule.watchdog.since.rawValue)
-  }
-
-  /// In earlier machine versions, some kinds have no default limit, and thus require one.
-  static func check(_ policy: NotifyPolicy?, _ field: String, at version: UInt32) throws(Refusal) {
     guard let policy else { return }
     try check(recipients: policy.to, "\(field).to")
     try check(kinds: policy.on, "\(field).on")
@@ -24,13 +19,7 @@ enum NotifyCheck {
     try check(duration: policy.startWithin, "\(field).start_within", max: maxLimit)
     try check(duration: policy.successWithin, "\(field).success_within", max: maxLimit)
     try check(duration: policy.stoppedFor, "\(field).stopped_for", max: maxLimit)
-    if policy.on.contains(.ranTooLong), policy.longerThan == nil, !version.follows(.jobHealth) {
-      throw .required("\(field).longer_than")
-    }
     try check(duration: policy.remindEvery, "\(field).remind_every", max: maxLimit)
-    if policy.on.contains(.noSuccess), policy.successWithin == nil, !version.follows(.watchdog) {
-      throw .required("\(field).success_within")
-    }
   }
 
   static func check(

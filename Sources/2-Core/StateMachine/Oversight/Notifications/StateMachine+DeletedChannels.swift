@@ -18,7 +18,6 @@ extension StateMachine {
 
   /// Call it after a channel has been created or deleted.
   mutating func updateDeletedChannels(_ name: String, _ output: inout ApplyOutput) {
-    guard version.follows(.deletedChannels) else { return }
     var names = notificationState.settings.deletedChannels.filter { $0 != name }
     if notificationState.channel(named: name) == nil,
       notificationState.outboxes.byRecipient[name] != nil

@@ -95,7 +95,7 @@ extension StateMachine {
     let old = notificationState.channels.index(nameOrID: given.name.isEmpty ? given.id : given.name)
       .map { notificationState.channels[$0] }
     var new = old ?? ChannelState()
-    return (try? new.merge(given, mask: mask, at: version)).map { (new.message, old?.message) }
+    return (try? new.merge(given, mask: mask)).map { (new.message, old?.message) }
   }
 
   /// Returns warnings about the stored recipients that cannot be reached, for example because the mail
@@ -154,13 +154,11 @@ extension StateMachine {
     }
     if command.single != 0 {
       serials = [command.single]
-    } else if version.follows(.leaderDecidesAlerts) {
+    } else {
       command.lastPlanned = serials.last ?? 0
     }
     for notification in serials.lazy.compactMap({ notificationState.outboxes.notifications[$0] }) {
-      if version.follows(.notificationDetails),
-        command.jobs.count < SealNotificationsCommand.maxJobs,
-        !notification.jobId.isEmpty,
+      if command.jobs.count < SealNotificationsCommand.maxJobs, !notification.jobId.isEmpty,
         !command.jobs.contains(where: { $0.job == notification.jobId })
       {
         command.jobs.append(SealNotificationsCommand.JobDetail(job: notification.jobId))
@@ -185,8 +183,7 @@ extension StateMachine {
   /// recipient is subscribed to it.
   private func carriesOutput(_ notification: JobNotice) -> Bool {
     guard notificationState.channel(named: notification.recipient) == nil else { return false }
-    guard notification.kind == .failed, !notification.reminder || version.follows(.incidents),
-      let job = jobs.slot(nameOrID: notification.jobId),
+    guard notification.kind == .failed, let job = jobs.slot(nameOrID: notification.jobId),
       let policy = notifyPolicy(of: job)
     else { return notification.kind == .output }
     return notificationState.recipients(of: policy, module: notification.module) {

@@ -10,7 +10,7 @@ extension StateMachine {
       return .refused(.notFound(.noticeChannel, name: request.channel))
     }
     var channel = view(of: notificationState.channels[index].message, for: principal)
-    if version.follows(.deletedChannels), !visibility(for: principal, as: .admin).isLimited {
+    if !visibility(for: principal, as: .admin).isLimited {
       channel.usedBy = jobNames(notifying: channel.name, maxCount: 20)
     }
     return .answer(channel.encoded())

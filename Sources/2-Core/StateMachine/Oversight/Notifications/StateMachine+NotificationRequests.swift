@@ -46,7 +46,7 @@ extension StateMachine {
     var channel = ChannelState()
     channel.message = NoticeChannel(
       name: given.name, version: 1, createTime: time, updateTime: time, creator: command.principal)
-    try channel.merge(given, mask: [], at: version)
+    try channel.merge(given, mask: [])
     try notificationState.channels.checkNew(channel.name, maxCount: ChannelState.maxCount)
     if !request.validateOnly {
       channel.id = entry.nextID()
@@ -67,7 +67,7 @@ extension StateMachine {
       expecting: request.expectedVersion)
     let old = notificationState.channels[index]
     var channel = old
-    try channel.merge(given, mask: request.updateMask, at: version)
+    try channel.merge(given, mask: request.updateMask)
     if !request.validateOnly, channel.encoded() != old.encoded() {
       channel.message.version += 1
       channel.message.updateTime = time
@@ -109,17 +109,10 @@ extension StateMachine {
       notificationState.outboxes.forward(new.name, to: new.addresses, at: time, &output)
     }
     checkSoon(sources: notificationState.incidents.openFindings.keys, &output)
-    let hasNewAudience =
-      version.follows(.newRecipientsAreNotified)
-      && (old.addresses != new.addresses || old.on != new.on)
+    let hasNewAudience = old.addresses != new.addresses || old.on != new.on
     guard old.allJobs != new.allJobs || old.modules != new.modules || hasNewAudience else { return }
     notificationState.indexSubscriptions()
-    for job in jobs.order
-    where version.follows(.newRecipientsAreNotified)
-      || jobs[version: jobs[job: job].current].definition.policy.notify == nil
-    {
-      updateWatch(of: job, &output)
-    }
+    for job in jobs.order { updateWatch(of: job, &output) }
   }
 
   // MARK: Messages
@@ -132,7 +125,7 @@ extension StateMachine {
     // ASCII one.
     let isASCII = request.recipient.utf8.allSatisfy { $0 < 0x80 }
     var count = 0
-    if isASCII, request.rejectedOnly, version.follows(.rejectedMessages) {
+    if isASCII, request.rejectedOnly {
       count = notificationState.outboxes.discardRejected(request.recipient, at: time, &output)
     } else if isASCII {
       count = notificationState.outboxes.discard(request.recipient, at: time, &output)
@@ -163,14 +156,12 @@ extension StateMachine {
     var generator = entry.generator()
     let backoff = Backoff().delay(afterAttempt: Int(min(command.tries, 30)) + 1, &generator)
     let delay = max(backoff, command.retryDelay)
-    var command = command
-    if !version.follows(.rejectedMessages) { command.isRejected = false }
     let sent = notificationState.outboxes.byRecipient[command.recipient]?.sending ?? []
     notificationState.outboxes.settle(command, at: time, delay: delay, &output)
     // Output is given up only when somebody has received a warning about its route.
     let warnings = sent.compactMap { notificationState.outboxes.notifications[$0] }
       .filter { $0.kind == .cluster && $0.state == .delivered }.compactMap { $0.incident?.id }
-    if !warnings.isEmpty, version.follows(.rejectedOutputExpires) {
+    if !warnings.isEmpty {
       for recipient in notificationState.outboxes.byRecipient.keys.sorted()
       where warnings.contains(IncidentID("notices/\(notificationState.route(to: recipient))").text)
       {
@@ -194,7 +185,7 @@ extension StateMachine {
     guard notificationState.settings.hasHeartbeat,
       command.settingsVersion == notificationState.settings.version
     else { return .success([]) }
-    let withheld = version.follows(.operators) ? command.withheldReason : ""
+    let withheld = command.withheldReason
     notificationState.settings.heartbeatWithheldReason = withheld
     if withheld.isEmpty {
       notificationState.settings.heartbeatError = command.error

@@ -19,7 +19,7 @@ extension StateMachine {
   mutating func noteEnd(
     of execution: LiveExecution, _ ended: FinishedExecution, _ output: inout ApplyOutput
   ) {
-    guard version.follows(.jobHealth) else {
+    guard version.follows(settled: .jobHealth) else {
       return noteEndUpToVersion9(of: execution, ended, &output)
     }
     updateHealth(after: execution, ended, &output)
@@ -41,7 +41,7 @@ extension StateMachine {
     guard let job = jobs.slot(of: id), notifyPolicy(of: job) != nil else { return }
     if reason == .frozen || reason == .requested || reason == .excluded {
       expectSuccessAnew(ofJob: id, &output)
-    } else if !version.follows(.jobHealth) {
+    } else if !version.follows(settled: .jobHealth) {
       noteSkipUpToVersion9(reason, of: job, &output)
     }
   }
@@ -112,7 +112,7 @@ extension StateMachine {
     let origin = EventOrigin(
       cause: execution?.id ?? .none, root: execution?.root ?? .none,
       execution: execution?.id ?? .none, chain: execution?.chain ?? [],
-      source: StateMachine.systemSource, scheduled: execution?.scheduledTime(at: version))
+      source: StateMachine.systemSource, scheduled: execution?.scheduledTime)
     notificationState.events.append((event, origin))
   }
 

@@ -47,7 +47,7 @@ extension StateMachine {
       // The job's health is still shown, even though nobody is notified.
       var kept = JobWatch(
         failure: watch.failure, misses: watch.misses, failedPart: watch.failedPart)
-      if version.follows(.jobHealth), jobs[job: job].live > 0 {
+      if version.follows(settled: .jobHealth), jobs[job: job].live > 0 {
         kept.enabled = isResumed ? time : watch.enabled
       }
       store(AlertSource(), of: id, &output)
@@ -56,17 +56,16 @@ extension StateMachine {
     if isResumed { watch.enabled = time }
     if policy.successWithin == nil {
       watch.expectedSince = .epoch
-    } else if isResumed && (isInService(job) || !version.follows(.watchdog))
+    } else if isResumed && (isInService(job) || !version.follows(settled: .watchdog))
       || watch.expectedSince == .epoch
     {
       watch.expectedSince = time
     }
     if policy.successWithin != nil || jobs[job: job].live > 0 { watch.nextCheck = time }
     // A new recipient is notified of the problems that the job already has.
-    if version.follows(.newRecipientsAreNotified),
-      jobs[job: job].counts.statistics.failingSince != nil || !watch.misses.isEmpty
-        || notificationState.incidents.sources[id] != nil
-        || notificationState.watchdog[id].verdict != WatchdogVerdict()
+    if jobs[job: job].counts.statistics.failingSince != nil || !watch.misses.isEmpty
+      || notificationState.incidents.sources[id] != nil
+      || notificationState.watchdog[id].verdict != WatchdogVerdict()
     {
       watch.nextCheck = time
     }
@@ -87,7 +86,7 @@ extension StateMachine {
   /// schedule from firing. From machine version 11 on, the period is only extended.
   mutating func expectSuccessAnew(ofJob id: RecordID, _ output: inout ApplyOutput) {
     var watch = notificationState.watches[id]
-    guard watch.expectedSince != .epoch, !version.follows(.watchdog) else { return }
+    guard watch.expectedSince != .epoch, !version.follows(settled: .watchdog) else { return }
     watch.expectedSince = time
     notificationState.watches.set(watch, of: id, &output)
   }
@@ -96,7 +95,8 @@ extension StateMachine {
     guard let policy = notifyPolicy(of: job), jobs[job: job].live > 0 else { return }
     let id = jobs[job: job].id
     var watch = notificationState.watches[id]
-    let interval = version.follows(.jobHealth) ? checkInterval(of: job, policy) : policy.startLimit
+    let interval =
+      version.follows(settled: .jobHealth) ? checkInterval(of: job, policy) : policy.startLimit
     watch.nextCheck = min(watch.nextCheck, time + interval)
     notificationState.watches.set(watch, of: id, &output)
   }
@@ -109,7 +109,7 @@ extension StateMachine {
     }
     guard let job = jobs.slot(of: id) else { return removeWatch(of: id, &output) }
     guard let policy = notifyPolicy(of: job) else { return updateWatch(of: job, &output) }
-    guard version.follows(.jobHealth) else {
+    guard version.follows(settled: .jobHealth) else {
       return checkWatchUpToVersion9(of: job, policy, &output)
     }
     checkHealth(of: job, policy, &output)
@@ -122,10 +122,10 @@ extension StateMachine {
       notificationState.watches[jobs[job: job].id], jobs[version: jobs[job: job].current].queue
     )
     let since = max(watch.expectedSince, jobs[job: job].counts.statistics.lastSuccess.time)
-    guard since + limit <= now, !version.follows(.watchdog) else { return since }
+    guard since + limit <= now, !version.follows(settled: .watchdog) else { return since }
     guard !isStopped(job, in: queue), !areSchedulesStopped(of: job) else { return nil }
     // Pausing the job after the alert was raised does not end the alert.
-    if version.follows(.pauseKeepsAlert), watch.alerts.contains(.noSuccess) { return since }
+    if watch.alerts.contains(.noSuccess) { return since }
     let resumed = lastResumption(of: queue) { freeze in
       covers(freeze, job: job) || covers(freeze, queue: queue)
         || scheduleIndexes(of: job).contains { covers(freeze, schedule: $0) }

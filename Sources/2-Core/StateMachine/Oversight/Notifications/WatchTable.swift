@@ -17,8 +17,6 @@ struct JobWatch: Hashable, Sendable {
   var enabled = Instant.epoch
   var nextCheck = Instant.distantFuture
 
-  // The other fields are set from machine version 10 on.
-
   /// The recipients who have been notified of each of `alerts`. Only machine version 10 sets it.
   var notified: [Notified] = []
   /// The alerts that have ended without a completed run, so that their recovery has yet to be
@@ -29,7 +27,7 @@ struct JobWatch: Hashable, Sendable {
   var failure: LastFailure?
   var misses: [MissedRuns] = []
   var failedPart: PartFailure?
-  /// The most recent runs that a user has started, from machine version 11 on.
+  /// The most recent runs that a user has started.
   var manualRuns: [RecordID] = []
   /// The schedule of each recent failure that no success of that schedule has followed.
   var failedSchedules: [RecordID] = []
@@ -133,8 +131,7 @@ struct WatchTable: Sendable {
     writePosition(&output)
   }
 
-  mutating func markReleased(at time: Instant, always: Bool, _ output: inout ApplyOutput) {
-    guard !isEmpty || always else { return }
+  mutating func markReleased(at time: Instant, _ output: inout ApplyOutput) {
     released = time
     writePosition(&output)
   }
@@ -176,6 +173,6 @@ struct WatchTable: Sendable {
       for index in watch.misses.indices { rewind.clamp(&watch.misses[index].since) }
       set(watch, of: job, &output)
     }
-    if released > rewind.to { markReleased(at: rewind.to, always: true, &output) }
+    if released > rewind.to { markReleased(at: rewind.to, &output) }
   }
 }

@@ -18,7 +18,7 @@ extension StateMachine {
       request.undo ? nil : Acknowledgement(time: time, author: principal, note: request.note)
     notificationState.incidents.set(state, &output)
     // The leader sets the time at which a job's delay outgrows the acknowledgement.
-    if request.undo || state.id.kind == .job && version.follows(.leaderDecidesAlerts) {
+    if request.undo || state.id.kind == .job {
       checkSoon(sources: notificationState.incidents.byIncident[state.id.key], &output)
     }
     return answer(output) {

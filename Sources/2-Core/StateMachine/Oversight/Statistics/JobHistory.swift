@@ -2,7 +2,7 @@ import Messages
 import Units
 
 /// A job's most recent runs and daily statistics, which are kept after retention has removed the
-/// executions. Maintained from machine version 9 on.
+/// executions.
 struct JobHistory: Sendable, Hashable {
   struct Run: Sendable, Hashable {
     var execution: RecordID

@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// Statistics on a job's recent executions. Maintained from machine version 6 on.
+/// Statistics on a job's recent executions.
 struct JobStatistics: Sendable, Hashable {
   struct End: Sendable, Hashable {
     var execution = RecordID.none

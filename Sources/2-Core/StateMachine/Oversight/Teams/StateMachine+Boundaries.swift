@@ -147,7 +147,7 @@ extension StateMachine {
   /// Whether a handler may stop every job that uses a queue or a pool. Being allowed to use it is not
   /// enough, because the handler's operators could not release the hold.
   func permits(holding effect: JobEffect, in module: String) -> Bool {
-    guard version.follows(.teams), confinesRoles, !isClustersOwn(module),
+    guard version.follows(settled: .teams), confinesRoles, !isClustersOwn(module),
       !mutations.contains(.holdsSharedQueues)
     else { return true }
     if let team = access.teams.owner(of: module) {

@@ -120,7 +120,7 @@ extension StateMachine {
   /// Checks what a request adds to its job's definition: a queue, pools, hosts and children.
   @inline(never)
   func checkEffects(of new: NewExecution, in queue: String, by chooser: Chooser) throws(Refusal) {
-    guard access.isOn, version.follows(.teams) else { return }
+    guard access.isOn, version.follows(settled: .teams) else { return }
     var open = [(new, queue)]
     while let (run, queue) = open.popLast() {
       if hasTeams {
@@ -203,7 +203,7 @@ extension StateMachine {
   /// cluster's own jobs may name another job as the source.
   func checkEffects(of events: [NewEvent], by execution: LiveExecution) throws(Refusal) {
     let module = jobs[version: execution.version].definition.module
-    guard access.isOn, version.follows(.teams), !isClustersOwn(module) else { return }
+    guard access.isOn, version.follows(settled: .teams), !isClustersOwn(module) else { return }
     if !mutations.contains(.emitsEveryEvent) {
       try check(events.map { JobEffect(.emitting, $0.name) }, in: module)
     }
@@ -218,7 +218,7 @@ extension StateMachine {
   /// Returns the rights with which an event's values were chosen. Those of an emitted event come from the
   /// code of its job, unless that code is in a library's worker.
   func rights(ofSenderOf event: EventRecord) -> AccessRights {
-    guard version.follows(.teams), event.principal.isEmpty else {
+    guard version.follows(settled: .teams), event.principal.isEmpty else {
       return access.rights(of: event.principal)
     }
     // Any job can choose a source that is not the name of a job.

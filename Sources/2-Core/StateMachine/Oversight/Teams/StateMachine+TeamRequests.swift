@@ -15,12 +15,10 @@ extension FieldTable<Team> {
     list("syncers", \.syncers), list("hosts", \.hosts, maximum: HostTable.maxHosts),
     list("queues", \.queues) { Names.refuse($0, $1) },
     list("pools", \.pools) { Names.refuse($0, $1) },
-    list("listens", \.listens) {
-      Names.refuse(pattern: $0, $1, at: VersionRule.teams.since.rawValue)
-    },
-    list("emits", \.emits) { Names.refuse(pattern: $0, $1, at: VersionRule.teams.since.rawValue) },
+    list("listens", \.listens) { Names.refuse(pattern: $0, $1) },
+    list("emits", \.emits) { Names.refuse(pattern: $0, $1) },
     list("secrets", \.secrets) { Names.refuse(secret: $0, $1) },
-    list("jobs", \.jobs) { Names.refuse(job: $0, $1, at: VersionRule.teams.since.rawValue) },
+    list("jobs", \.jobs) { Names.refuse(job: $0, $1) },
   ])
 
   private static func list(
@@ -201,7 +199,7 @@ extension StateMachine {
     let table = change.table.teams.hosts
     guard table.count <= HostTable.maxHosts else { throw .quota(.host, count: table.count) }
     for host in hosts {
-      if let refusal = Names.refuse(job: host, field, at: version) { throw refusal }
+      if let refusal = Names.refuse(job: host, field) { throw refusal }
       if let count = table[host]?.teams.count, count > AccessValidation.maxItems {
         throw .tooMany("owners.teams", count: count, maximum: AccessValidation.maxItems)
       }

@@ -91,7 +91,7 @@ extension StateMachine {
 
   public var hostSharing: HostSharing {
     var sharing = HostSharing()
-    guard access.isOn, version.follows(.teams) else { return sharing }
+    guard access.isOn else { return sharing }
     (sharing.hasTeams, sharing.sharedHosts) = (hasTeams, access.teams.hostNames(where: \.shared))
     let busy = Set(jobs.order.compactMap { access.teams.owner(of: module(ofJob: $0)) })
     sharing.teamsWithoutHosts = busy.sorted().filter(lacksHosts)

@@ -33,7 +33,7 @@ package struct JobStop: Hashable, Sendable {
 extension StateMachine {
   /// Validates a request's declaration that a stop is permanent.
   func checkedPermanence(_ isPermanent: Bool, until: Instant? = nil) throws(Refusal) -> Bool {
-    guard isPermanent, version.follows(.watchdog) else { return false }
+    guard isPermanent else { return false }
     guard until == nil else { throw .exclusive("permanent", other: "until_time") }
     return true
   }
@@ -45,7 +45,7 @@ extension StateMachine {
 
   /// Returns whether a failing job has been stopped permanently since it last failed.
   func isRetiredSinceFailure(_ job: Int32) -> Bool {
-    version.follows(.watchdog) && jobs[job: job].counts.statistics.failingSince != nil
+    jobs[job: job].counts.statistics.failingSince != nil
       && isRetired(job, since: jobs[job: job].counts.statistics.lastFailure.time)
   }
 
@@ -84,7 +84,7 @@ extension StateMachine {
       let lasts = mayStayDisabled || record?.isPermanent == true
       // Cron runs the jobs of a disabled import set, so enabling only this job would run it twice.
       let isLeftToCron =
-        version.follows(.importAdvice) && jobs[version: current].definition.policy.isImported
+        jobs[version: current].definition.policy.isImported
         && record?.note.utf8.starts(with: JobStop.importNote.utf8) != false
       let labels = isLeftToCron ? jobs[version: current].definition.message.labels : []
       let set = labels.first { $0.key == "import" }?.value

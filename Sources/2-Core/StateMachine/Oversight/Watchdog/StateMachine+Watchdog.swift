@@ -10,7 +10,7 @@ extension StateMachine {
   mutating func recordVerdicts(_ command: VerdictsCommand, _ output: inout ApplyOutput)
     -> CommandOutcome
   {
-    for item in command.items where version.follows(.watchdog) {
+    for item in command.items {
       guard let job = jobs.slot(of: item.job) else { continue }
       var record = notificationState.watchdog[item.job]
       record.verdict = item.verdict
@@ -22,7 +22,7 @@ extension StateMachine {
 
   /// Makes the watchdog ignore the scheduled times up to now, because their excuses are unknown.
   mutating func restartWatchdog(_ output: inout ApplyOutput) {
-    guard version.follows(.watchdog), !schedules.schedules.isEmpty else { return }
+    guard !schedules.schedules.isEmpty else { return }
     notificationState.watchdog.restart(at: time, &output)
     for index in schedules.schedules.indices {
       if index % 1_024 == 1_023 { output.onProgress?() }
@@ -32,7 +32,6 @@ extension StateMachine {
 
   /// Copies a schedule's pending skips. Call it whenever they or the scheduled times change.
   mutating func noteSkipRequest(of index: Int, _ output: inout ApplyOutput) {
-    guard version.follows(.watchdog) else { return }
     let (id, job) = (schedules[index].id, schedules[index].job)
     let (count, times) = (Int(schedules[index].skipNext), schedules[index].skipTimes)
     var record = notificationState.watchdog[job]
@@ -50,7 +49,8 @@ extension StateMachine {
     ofJob id: RecordID, from since: Instant, to until: Instant, _ output: inout ApplyOutput
   ) {
     var watch = notificationState.watches[id]
-    guard version.follows(.watchdog), watch.expectedSince != .epoch, let job = jobs.slot(of: id)
+    guard version.follows(settled: .watchdog), watch.expectedSince != .epoch,
+      let job = jobs.slot(of: id)
     else { return }
     let start = max(watch.expectedSince, jobs[job: job].counts.statistics.lastSuccess.time)
     watch.expectedSince = start + max(.zero, until - max(start, since))
@@ -59,7 +59,7 @@ extension StateMachine {
 
   /// Stores an overdue scheduled time as owed. Call it before a change that discards that time.
   mutating func keepOverdueRun(of index: Int, _ output: inout ApplyOutput) {
-    guard version.follows(.watchdog), heldSince == nil else { return }
+    guard heldSince == nil else { return }
     let schedule = schedules[index]
     var record = notificationState.watchdog[schedule.job]
     guard record.verdict.owed == nil, schedule.isActive, !schedule.skipsNextRun,
@@ -119,7 +119,7 @@ extension StateMachine {
     if let stop = verdict.stop, verdict.isStopOverdue, !verdict.hasImposedPause {
       var problem = JobProblem(
         reason: .stopped, since: stop.since, detail: stop.kind.rawValue, subject: stop.subject)
-      if version.follows(.importAdvice), [.jobDisabled, .importDisabled].contains(stop.kind),
+      if [.jobDisabled, .importDisabled].contains(stop.kind),
         let record = jobs[job: job].disableRecord, !record.author.isEmpty
       {
         problem.cause = record.author + (record.note.isEmpty ? "" : ": \(record.note)")

@@ -76,7 +76,7 @@ extension StateMachine {
       let isAnonymous = state.by == BuiltInPrincipal.anonymous
       throw .approval(ApprovalRefusal(isAnonymous ? .anonymous : .own, principal: state.by))
     }
-    if version.follows(.namedApprovers) { try checkApprover(state.by, of: slot) }
+    try checkApprover(state.by, of: slot)
     guard request.revision == state.revision else {
       throw .approval(ApprovalRefusal(.replaced, revision: state.revision))
     }
@@ -114,9 +114,7 @@ extension StateMachine {
     try Bounds.check(text: note, "note")
     let id = try id(text, "execution")
     guard let slot = executions.slot(of: id) else { throw notLive(id, text) }
-    if version.follows(.approvalsOfParts), !executions[slot].blocks.contains(.approval),
-      hasPartAwaitingApproval(id)
-    {
+    if !executions[slot].blocks.contains(.approval), hasPartAwaitingApproval(id) {
       throw .approval(ApprovalRefusal(.partWaits))
     }
     guard var state = executions[slot].options.approval else {
@@ -141,7 +139,7 @@ extension StateMachine {
     text.member("job", job)
     if !principal.isEmpty { text.member("principal", principal) }
     if let note = live.options.approval?.note, !note.isEmpty { text.member("note", note) }
-    let origin = EventOrigin(of: live, source: StateMachine.systemSource, at: version)
+    let origin = EventOrigin(of: live, source: StateMachine.systemSource)
     return (NewEvent(name: name, key: job, payload: text.closed()), origin)
   }
 
@@ -150,7 +148,7 @@ extension StateMachine {
       return CommandScope([])
     }
     var role = executions[slot].options.approval?.role
-    if version.follows(.syncing), role != .admin { role = .approver }
+    if role != .admin { role = .approver }
     let (job, gates) = (executions[slot].job, executions[slot].options.flow?.gates ?? [])
     let own = gates.isEmpty || requestRules(of: job)?.approval != nil ? [jobs[job: job].id] : []
     return CommandScope(

@@ -42,10 +42,7 @@ extension StateMachine {
   /// Returns the value of `JobState.codeAuthor` for a new definition of a job.
   func codeAuthor(of new: JobDefinition, replacing job: Int32?, by principal: String) -> String {
     let known = job.map { jobs[job: $0].codeAuthor } ?? ""
-    guard version.follows(.namedApprovers), access.isOn, !principal.isEmpty, principal != known
-    else {
-      return known
-    }
+    guard access.isOn, !principal.isEmpty, principal != known else { return known }
     guard let old = job.map({ jobs[version: jobs[job: $0].current].definition }) else {
       return principal
     }

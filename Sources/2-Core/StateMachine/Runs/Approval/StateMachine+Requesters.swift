@@ -6,7 +6,7 @@ extension StateMachine {
   /// Only `approval.not_self` depends on indirect requesters, so other clusters do not pay for them.
   @inline(__always)
   var tracksAllRequesters: Bool {
-    access.isOn && jobs.directory.hasNotSelfRule && version.follows(.rightsFollowWork)
+    access.isOn && jobs.directory.hasNotSelfRule && version.follows(settled: .rightsFollowWork)
   }
 
   /// Collects the requesters of a new execution in its options, from which its parts, follow-ups,
@@ -28,7 +28,7 @@ extension StateMachine {
 
   /// Returns the name to record as an author. Without access control, names prove nothing.
   func author(_ principal: String) -> String {
-    access.isOn && version.follows(.rightsFollowWork) ? principal : ""
+    access.isOn && version.follows(settled: .rightsFollowWork) ? principal : ""
   }
 
   /// Returns the value of `ScheduleState.authors` after an edit. Any edit replaces an author who is

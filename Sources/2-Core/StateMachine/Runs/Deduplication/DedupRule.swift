@@ -52,9 +52,7 @@ extension StateMachine {
   /// Refuses a request's rule if it is invalid or incomplete even when combined with the job's
   /// rule.
   func checkDedupRule(of new: NewExecution, _ path: String) throws(Refusal) {
-    guard version.follows(.deduplicationAndApproval), let own = new.options.deduplication else {
-      return
-    }
+    guard let own = new.options.deduplication else { return }
     let ofJob = requestRules(of: new.job)?.deduplication
     try own.over(ofJob).checkWindow("\(path)deduplication.window")
     try own.checkKey("\(path)deduplication.key")

@@ -83,7 +83,7 @@ extension StateMachine {
     }
     let isFixed =
       live.schedule != .none || live.requeuedFrom != .none || flows[id]?.source.kind == .children
-      || version.follows(.replacementNeedsSameHosts) && !new.asksForSameHosts(as: live)
+      || version.follows(settled: .replacementNeedsSameHosts) && !new.asksForSameHosts(as: live)
     return isFixed ? .fixed : .replaceable
   }
 
@@ -197,8 +197,7 @@ extension StateMachine {
       jobs[job: live.job].name, jobs[version: live.version].number
     )
     (record.queue, record.priority) = (queues[live.queue].name, live.priority)
-    record.hasOwnQueue =
-      version.follows(.requeueKeepsQueue) && live.queue != jobs[version: live.version].queue
+    record.hasOwnQueue = live.queue != jobs[version: live.version].queue
     (record.created, record.due, record.notBefore) = (live.created, live.due, live.notBefore)
     (record.startBy, record.cause, record.root) = (live.startBy, live.cause, live.root)
     (record.placement, record.options) = (live.placement?.requested, live.options)

@@ -1,8 +1,7 @@
 import Messages
 import Units
 
-/// The details that a worker reports about an attempt, apart from its outcome. Stored from machine
-/// version 9 on.
+/// The details that a worker reports about an attempt, apart from its outcome.
 struct AttemptDetails: Hashable, Sendable {
   var signal: UInt32 = 0
   var reason = ""
@@ -13,7 +12,7 @@ struct AttemptDetails: Hashable, Sendable {
   var unenforced: [String] = []
   var logBytes: UInt64 = 0
   var logDroppedBytes: UInt64 = 0
-  /// Whether the log contains only the worker's own messages. Stored from machine version 10 on.
+  /// Whether the log contains only the worker's own messages.
   var hasNoOutput = false
   var host = ""
   var retryDelay = TimeSpan.zero

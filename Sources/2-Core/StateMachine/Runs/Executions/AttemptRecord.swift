@@ -12,8 +12,7 @@ public struct AttemptRecord: Hashable, Sendable {
   public var end = AttemptEnd.unknown
   /// The error that the worker reported.
   public var error = ""
-  /// The reason why the cluster ended the attempt, stored instead of `error` from machine version 3
-  /// on.
+  /// The reason why the cluster ended the attempt, stored instead of `error`.
   public var fault: AttemptFault?
   public var exitCode: Int32 = 0
   public var logged: UInt64 = 0

@@ -94,10 +94,9 @@ extension NewExecution {
 }
 
 extension LiveExecution {
-  /// Returns the scheduled time that the execution passes on, if it has one.
+  /// The scheduled time that the execution passes on, if it has one.
   @inline(__always)
-  func scheduledTime(at version: UInt32) -> ScheduledTime? {
-    guard schedule != .none, role.isRegular else { return carriedTime }
-    return version.follows(.scheduledTimeFollows) ? ScheduledTime(due: due) : nil
+  var scheduledTime: ScheduledTime? {
+    schedule != .none && role.isRegular ? ScheduledTime(due: due) : carriedTime
   }
 }

@@ -82,7 +82,4 @@ public enum AttemptEnd: UInt8, Hashable, Sendable, CaseIterable {
   case cluster = 1
   case complete = 2
   case fail = 3
-
-  /// The first machine version that records how an attempt ended.
-  static let firstVersion = MachineVersion.v2.rawValue
 }

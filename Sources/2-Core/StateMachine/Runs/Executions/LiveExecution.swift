@@ -180,8 +180,8 @@ struct LiveExecution: Sendable, Hashable {
     get { rare?.value.requeuedFrom ?? .none }
     set { change(isSet: newValue != .none) { $0.requeuedFrom = newValue } }
   }
-  /// The scheduled time of an execution that is not a regular run of a schedule, and so has another
-  /// `due`. Set from machine version 12 on.
+  /// The scheduled time of an execution that is not a regular run of a schedule, and so has
+  /// another `due`.
   var carriedTime: ScheduledTime? {
     get { rare?.value.carriedTime }
     set { change(isSet: newValue != nil) { $0.carriedTime = newValue } }
@@ -379,7 +379,7 @@ struct LiveExecution: Sendable, Hashable {
     }
     if mask & 64 != 0 { record.id(requeuedFrom) }
     if !labelHashes.isEmpty { record.numbers(labelHashes) }
-    // The fields of machine version 9 follow a second mask, which is omitted if it is 0.
+    // Further fields follow a second mask, which is omitted if it is 0.
     var marks: UInt8 = isFixed ? 16 : 0
     if case .some = rare {
       marks |= (wasDropped ? 32 : 0) | (rejection == nil ? 0 : 64) | (carriedTime == nil ? 0 : 128)

@@ -82,8 +82,7 @@ struct LogPage: Sendable {
     return FollowPosition(attempt: UInt32(attempt), logs: forwards.page.token(offset + 1))
   }
 
-  /// Release 0.1.0 stored whatever a worker sent, so a chunk may be unreadable. Such a chunk must
-  /// not hide the others.
+  /// A stored chunk may be unreadable, and must not hide the others.
   static func lines(of chunk: LogRecord, at offset: UInt64) -> [LogLine] {
     var lines =
       (try? LogLines(decoding: chunk.data).lines)

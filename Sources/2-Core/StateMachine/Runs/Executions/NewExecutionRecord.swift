@@ -42,8 +42,8 @@ public struct NewExecutionRecord: Hashable, Sendable {
   public var cause = RecordID.none
   public var root = RecordID.none
   public var requeuedFrom = RecordID.none
-  /// The cause that a requeued execution or a child inherits, from machine version 9 on. From version
-  /// 12 on, a listener's execution or a follow-up has one if a scheduled run has led to it.
+  /// The cause that a requeued execution or a child inherits. A listener's execution or a follow-up
+  /// has one if a scheduled run has led to it.
   var inherited: ExecutionCause?
   var placement: PlacementRule?
   var options = ExecutionOptions()

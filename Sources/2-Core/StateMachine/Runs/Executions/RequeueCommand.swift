@@ -11,7 +11,6 @@ public struct RequeueSource: Hashable, Sendable {
   public var priority: UInt8
   public var root: RecordID
   public var labels: [Label]
-  /// Nil before machine version 9, because older builds cannot read a command that has a cause.
   var cause: ExecutionCause?
   var placement: PlacementRule?
   var options = ExecutionOptions()
@@ -19,7 +18,6 @@ public struct RequeueSource: Hashable, Sendable {
   var archive: Bytes = []
   /// Whether the payload was changed, so that the flow's completed members also run again.
   public var restartsFlow = false
-  /// Empty before machine version 10.
   var dedupKey = ""
   /// Empty if the execution was in its job's queue. The new execution then follows the job.
   var queue = ""
@@ -41,13 +39,13 @@ public struct RequeueSource: Hashable, Sendable {
 
   /// - Parameter separate: The payload, if it is stored in a separate record.
   /// - Parameter version: The cluster's current machine version.
-  init(_ execution: RecordID, _ creation: NewExecutionRecord, separate: Bytes?, version: UInt32) {
+  init(_ execution: RecordID, _ creation: NewExecutionRecord, separate: Bytes?) {
     self.init(
       execution: execution, job: creation.job, payload: creation.payload ?? separate ?? [],
       contentType: creation.contentType, priority: creation.priority, root: creation.root,
       labels: creation.labels)
-    if version.follows(.requeueKeepsCause) { cause = creation.firstCause }
-    if version.follows(.requeueKeepsKey) { dedupKey = creation.dedupKey }
+    cause = creation.firstCause
+    dedupKey = creation.dedupKey
     if creation.hasOwnQueue { queue = creation.queue }
     placement = creation.placement
     options = creation.options
@@ -158,7 +156,7 @@ public struct RequeueCommand: Hashable, Sendable {
   public static let maximum = 1_000
 
   public var sources: [RequeueSource]
-  /// Nil before machine version 3.
+  /// Nil only in the commands of a log that is being converted.
   public var options: Options?
 
   public init(sources: [RequeueSource], options: Options? = nil) {
@@ -169,8 +167,7 @@ public struct RequeueCommand: Hashable, Sendable {
   public struct Options: Hashable, Sendable {
 
     public var isDryRun: Bool
-    /// Whether each new execution runs the version that its source ran. Before machine version 10, the
-    /// command is refused unless that is still the job's newest definition.
+    /// Whether each new execution runs the version that its source ran.
     public var keepsDefinition: Bool
     /// For each source, the version of the job that it ran, and the execution that an
     /// earlier requeue created from it.
@@ -178,10 +175,10 @@ public struct RequeueCommand: Hashable, Sendable {
     /// Executions that are not requeued because they did not fail.
     public var leftOut: [SkippedExecution] = []
     var definitions = KeptDefinitions()
-    /// These two fields come from the request, and are empty before machine version 11.
+    /// These two fields come from the request.
     public var fromStep = ""
     public var fingerprints: [String] = []
-    /// These two fields come from the request, and are empty before machine version 12.
+    /// These two fields come from the request.
     public var doneSteps: [String] = []
     public var note = ""
 

@@ -88,7 +88,9 @@ extension StateMachine {
   mutating func returnToQueue(
     _ slot: Int32, notBefore: Instant, hasStarted: Bool = true, _ output: inout ApplyOutput
   ) {
-    if hasStarted, version.follows(.startDeadlineEndsAtStart) { executions[slot].startBy = .epoch }
+    if hasStarted, version.follows(settled: .startDeadlineEndsAtStart) {
+      executions[slot].startBy = .epoch
+    }
     releaseLease(executions[slot])
     if executions[slot].lost == 0 { executions[slot].isSuspect = false }
     executions[slot].phase = .waiting
@@ -132,11 +134,9 @@ extension StateMachine {
     attempt.exitCode = exitCode
     attempt.logged = execution.logged
     attempt.logDropped = execution.logDropped
-    if version.follows(.attemptDetails) {
-      attempt.details = details
-      attempt.details.handlerVersion = handlerVersion(of: slot)
-      attempt.details.host = host(of: slot)
-    }
+    attempt.details = details
+    attempt.details.handlerVersion = handlerVersion(of: slot)
+    attempt.details.host = host(of: slot)
     return attempt
   }
 
@@ -195,12 +195,13 @@ extension StateMachine {
     executions[slot].lost += 1
     let limit = rules(of: slot).policy.lostLimit
     let extra =
-      version.follows(.suspectExecutions) && isShared && limit > 1 ? SuspectTable.losses : 0
+      version.follows(settled: .suspectExecutions) && isShared && limit > 1
+      ? SuspectTable.losses : 0
     guard executions[slot].lost < limit + extra else {
       finish(slot, .failed, reason: "POISONED", after: attempt, &output)
       return
     }
-    if version.follows(.suspectExecutions), attempt.outcome == .lost,
+    if version.follows(settled: .suspectExecutions), attempt.outcome == .lost,
       !mutations.contains(.retriesTogether)
     {
       executions[slot].isSuspect =
@@ -273,7 +274,7 @@ extension StateMachine {
         slot, .timeout, reason: StateMachine.totalTimeoutReason, after: attempt, &output)
     }
     var attempt = attempt
-    if version.follows(.attemptDetails) { attempt.details.retryDelay = wait }
+    attempt.details.retryDelay = wait
     output.insert(Keys.attempt(executions[slot].id, attempt.number), attempt.encoded())
     let start = mutations.contains(.retriesAtOnce) ? time : time + max(wait, .zero)
     returnToQueue(slot, notBefore: start, &output)

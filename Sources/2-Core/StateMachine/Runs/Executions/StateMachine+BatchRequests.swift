@@ -18,7 +18,7 @@ extension StateMachine {
       new.placement = shape.placement
       try checkEffects(of: new, in: shape.queue, by: .principal(invocation.principal))
     }
-    if version.follows(.batchOptions), tally.needsPlan || jobs.contains(where: { needsPlan($0) }) {
+    if tally.needsPlan || jobs.contains(where: { needsPlan($0) }) {
       return try enqueuePlanned(command, shapeJobs: jobs, invocation, &output)
     }
     let targets = targets(of: command, jobs, &output)
@@ -120,7 +120,7 @@ extension StateMachine {
     return (jobs.compactMap(\.self), tally)
   }
 
-  // MARK: Decoded by apply, up to machine version 3
+  // MARK: Batches that apply decodes
 
   mutating func enqueueBatch(
     _ command: Invocation, _ output: inout ApplyOutput

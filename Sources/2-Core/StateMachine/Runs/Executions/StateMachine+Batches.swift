@@ -18,9 +18,7 @@ extension StateMachine {
   static let labelBytesPerSmallStep = 24 << 10
 
   /// Whether the leader may mark its next entry as a small step, and doing so can have an effect.
-  public var mayTakeSmallStep: Bool {
-    version.follows(.smallBatchSteps) && !batches.isEmpty
-  }
+  public var mayTakeSmallStep: Bool { !batches.isEmpty }
 
   /// Whether a batch, identified by the id of its first execution, still has executions to create.
   public func isCreating(_ batch: RecordID) -> Bool { batches.contains { $0.first == batch } }

@@ -41,8 +41,7 @@ struct NewExecution {
   var principal = ""
   /// Whether `principal` requests the execution with only the runner role.
   var isByRunner = false
-  /// The people besides `principal` who count as requesters in an approval. Set from machine
-  /// version 10 on.
+  /// The people besides `principal` who count as requesters in an approval.
   var otherRequesters: [String] = []
   var trace = ""
 
@@ -107,7 +106,7 @@ extension StateMachine {
     live.startBy = new.startBy
     let startWithin = jobs[version: current].definition.startWithin
     if new.startBy == .epoch, startWithin > .zero, isRuled,
-      !(version.follows(.startDeadlineEndsAtStart) && new.options.isOwnPart)
+      !(version.follows(settled: .startDeadlineEndsAtStart) && new.options.isOwnPart)
     {
       live.startBy = live.due + startWithin
     }
@@ -118,7 +117,8 @@ extension StateMachine {
     live.chain = new.chain
     live.requeuedFrom = new.requeuedFrom
     live.placement = new.placement
-    if new.origin != .enqueue, version.follows(.scheduledTimeFollows), let carried = new.carriedTime
+    if new.origin != .enqueue, version.follows(settled: .scheduledTimeFollows),
+      let carried = new.carriedTime
     {
       (live.carriedTime, live.isOfBackfill) = (carried, new.ownBackfill != .none)
     }
@@ -147,9 +147,7 @@ extension StateMachine {
     if !jobs[job: new.job].schedules.isEmpty || new.origin == .manual || new.origin == .requeue {
       live.values = valuesHash(of: new)
     }
-    if version.follows(.executionIndex) {
-      live.labelHashes = indexLabels(of: &new, id, version: current, &output)
-    }
+    live.labelHashes = indexLabels(of: &new, id, version: current, &output)
     if ledger.isOpen { live.footprint = Footprint(payloadBytes: UInt32(new.payload.count)) }
     if hasOptions, new.options.payloadOwner != nil { live.footprint?.payloadBytes = 0 }
     (new.startBy, new.root) = (live.startBy, live.root)
@@ -179,7 +177,7 @@ extension StateMachine {
     }
     let key = NewExecutionPrefixes.Key(
       job: job, version: jobs[version: live.version].number, queue: live.queue,
-      hasOwnQueue: new.queue != nil && version.follows(.requeueKeepsQueue)
+      hasOwnQueue: new.queue != nil
         && live.queue != jobs[version: jobs[job: live.job].current].queue,
       priority: live.priority, origin: new.origin, created: live.created,
       due: new.schedule == .none ? live.due : new.due ?? live.due, waitsSince: live.due,

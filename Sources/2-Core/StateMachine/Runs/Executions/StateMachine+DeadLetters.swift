@@ -11,9 +11,8 @@ extension StateMachine {
   {
     var letter = DeadLetterRecord(id: failed.id, job: job)
     // Each run of a backfill was requested for its own period, so no later run replaces it.
-    letter.isScheduled =
-      version.follows(.scheduledDeadLetters) && failed.schedule != .none && failed.role.isRegular
-    if letter.isScheduled, version.follows(.deadLettersPerSchedule) {
+    letter.isScheduled = failed.schedule != .none && failed.role.isRegular
+    if letter.isScheduled, version.follows(settled: .deadLettersPerSchedule) {
       letter.isScheduled = !dependsOnDate(jobs[job: failed.job].name)
       if letter.isScheduled { letter.schedule = failed.schedule }
     }
@@ -52,7 +51,7 @@ extension StateMachine {
 
   /// Discards a dead letter at a user's request.
   mutating func dismiss(_ id: RecordID, _ output: inout ApplyOutput) {
-    guard discard(id, &output), version.follows(.markedDismissals) else { return }
+    guard discard(id, &output) else { return }
     output.put(Keys.key(.requeued, id), RequeueLink.dismissal)
   }
 }

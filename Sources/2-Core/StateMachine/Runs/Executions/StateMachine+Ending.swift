@@ -58,17 +58,13 @@ extension StateMachine {
       ended.isDeadLetter = addDeadLetter(before, job: job, &output)
     }
     if before.isOfBackfill { noteBackfilled(before, state, &output) }
-    if version.follows(.runContexts) {
-      addToHistory(before, &ended, &output)
-    } else {
-      addToHistoryUpToVersion9(before, &ended, &output)
-    }
+    addToHistory(before, &ended, &output)
     output.delete(.live, before.id)
     // Most chains of causes consist of one execution and its completion event. They need no index,
     // because the finished record names the event. That record is therefore written after the
     // event.
     let namesEvent =
-      version.follows(.finishedRecordNamesEvent) && state == .completed && before.root == before.id
+      state == .completed && before.root == before.id
       && events.listeners(of: state.eventName).isEmpty
     if !namesEvent { output.insert(.finished, before.id) { ended.write(to: &$0) } }
     enter(before, ended, &output)
@@ -111,13 +107,11 @@ extension StateMachine {
     }
     if ended.hasIgnoredFailures { ended.labelHashes.append(ExecutionIndex.ignoredFailures) }
     // The index shows a requeue whether a coalescing listener has had a newer event for the same key.
-    if before.dedup != .zero, before.chain.last == ended.job, version.follows(.supersededEvents) {
+    if before.dedup != .zero, before.chain.last == ended.job {
       ended.labelHashes.append(before.dedup.low)
     }
     searchIndex.insert(before.id, ended, &output)
-    if !before.options.isOwnPart || !version.follows(.clusterCountsWholeRuns) {
-      outcomes.add(ended.state, at: time, job: .none, &output)
-    }
+    if !before.options.isOwnPart { outcomes.add(ended.state, at: time, job: .none, &output) }
     if !before.options.isOwnPart {
       let keepsFailing = before.isOfBackfill && leavesFailedRuns(before)
       jobs.addStatistics(
@@ -133,9 +127,8 @@ extension StateMachine {
 
   private mutating func countEnd(of before: LiveExecution, _ state: ExecutionState) {
     counts.ended[Int(state.rawValue)] += 1
-    let isOwnPart = before.options.isOwnPart
-    if isOwnPart { jobs[job: before.job].liveParts -= 1 }
-    if isOwnPart, version.follows(.jobsCountWholeRuns) {
+    if before.options.isOwnPart {
+      jobs[job: before.job].liveParts -= 1
       jobs[job: before.job].live -= 1
     } else {
       jobs[job: before.job].recordEnd(of: before.id, state, at: time)
@@ -188,7 +181,7 @@ extension StateMachine {
     _ slot: Int32, because note: String, grace: TimeSpan? = nil, _ output: inout ApplyOutput
   ) {
     let before = executions[slot]
-    if version.follows(.cancelReasons), !note.isEmpty || before.cancelling == .timeout,
+    if version.follows(settled: .cancelReasons), !note.isEmpty || before.cancelling == .timeout,
       before.cancelNote ?? "" == ""
     {
       executions[slot].cancelNote = note

@@ -50,7 +50,6 @@ extension StateMachine {
         until it has ended
         """)
     }
-    let version = version
     return .read(
       [.get(Keys.key(.finished, id)), .get(Keys.key(.requeued, id))],
       QueryRun { found throws(Failure) in
@@ -67,7 +66,7 @@ extension StateMachine {
               let creation = NewExecutionRecord(job: ended.job, id: id, record.value)
             else { throw ExecutionReads.lost(id) }
             let separate = found.count > 1 ? found[1].first?.value : nil
-            var source = RequeueSource(id, creation, separate: separate, version: version)
+            var source = RequeueSource(id, creation, separate: separate)
             if ended.flow != nil { source.archive = found.last?.first?.value ?? [] }
             let answer = RequeueCandidate(
               source: source, state: ended.state,
@@ -95,14 +94,13 @@ extension StateMachine {
         it has ended: cancel it first
         """)
     }
-    let hasLedger = version.follows(.retentionLedger)
     return .read(
       [.get(Keys.key(.finished, id))] + RetentionReads.parts(from: id, through: id),
       QueryRun { found throws(Failure) in
         let ended = try ExecutionReads.finished(id, found)
         let parts = RetentionReads(Array(found.dropFirst()))
         guard var item = parts.item(id, ended) else { throw ExecutionReads.lost(id) }
-        if hasLedger, item.isWhole { item.keys.append(LedgerEntry.key(id, ended)) }
+        if item.isWhole { item.keys.append(LedgerEntry.key(id, ended)) }
         return .answer(RetainCommand(executions: [item]).encoded())
       })
   }

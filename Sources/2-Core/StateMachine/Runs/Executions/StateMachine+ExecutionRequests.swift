@@ -113,9 +113,7 @@ extension StateMachine {
     if access.isOn { try checkEffects(of: new, in: queue, by: .principal(new.principal)) }
     if let refusal = checkCapacity(new.job, queue: new.queue) { throw refusal }
     if !queue.isEmpty && new.queue == nil { try checkLimits(queues: [queue]) }
-    guard mayHaveFlow(new) || jobs[job: new.job].limits != nil, version.follows(.flows) else {
-      return
-    }
+    guard mayHaveFlow(new) || jobs[job: new.job].limits != nil else { return }
     try checkLimits(of: [new])
     try checkFlows(of: [new])
   }
@@ -153,7 +151,7 @@ extension StateMachine {
       }
       answered.state = .cancelled
       answered.endTime = time
-      if version.follows(.cancelReasons) { answered.cancelReason = request.reason }
+      answered.cancelReason = request.reason
     }
     return answer(output) { visibility(for: command.principal).view(of: answered).encoded() }
   }
@@ -225,9 +223,7 @@ extension StateMachine {
       item.newJobVersion = jobs.slot(of: source.job).map { jobs[job: $0].number } ?? 0
       if let options, options.origins.indices.contains(index) {
         item.oldJobVersion = options.origins[index].jobVersion
-        if options.keepsDefinition, version.follows(.requeueKeepsEarlierDefinition) {
-          item.newJobVersion = item.oldJobVersion
-        }
+        if options.keepsDefinition { item.newJobVersion = item.oldJobVersion }
         item.requeuedBefore = Rendering.text(options.origins[index].before)
       }
       response.items.append(item)

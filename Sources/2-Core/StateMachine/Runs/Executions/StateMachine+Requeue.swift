@@ -43,7 +43,7 @@ extension StateMachine {
       new.options = source.options
       new.options.runKey = nil
       new.options.flow = try flowOptions(repeating: source)
-      if version.follows(.plannedRequeues) {
+      if version.follows(settled: .plannedRequeues) {
         plans[index] = try planRequeue(
           of: source, as: &new, kept: kept[index]?.definition, after: latest[source.execution],
           command, by: principal)
@@ -52,9 +52,6 @@ extension StateMachine {
       // The hosts are those that the first run was allowed to select.
       try checkEffects(of: new, in: source.queue, by: .principal(""))
       planned.append(new)
-    }
-    guard version.follows(.requeueKeepsKey) else {
-      return (try requeueUpToVersion9(planned, command, principal: principal, &output), [:])
     }
     try checkLimits(of: planned)
     try checkLimits(of: planned.flatMap { unfinishedChildren(in: $0.options.flow?.plan ?? []) })
@@ -69,9 +66,9 @@ extension StateMachine {
       new.dedupKey = dedupKey(of: new, repeating: source)
       if let version = kept[index] { fix(&new, to: version, &output) }
       created.append(createRequeued(new, &output))
-      guard version.follows(.plannedRequeues), let slot = executions.slot(of: created[index]) else {
-        continue
-      }
+      guard version.follows(settled: .plannedRequeues),
+        let slot = executions.slot(of: created[index])
+      else { continue }
       // Later edits must not change which parts run.
       if flows[created[index]] != nil { fixRun(slot, &output) }
       if let cause = source.cause { addRequeue(slot, toSchedule: cause.schedule, &output) }

@@ -40,7 +40,7 @@ extension StateMachine {
   /// Returns how long an attempt may continue after its worker has failed to stop a timed-out handler.
   func maxOverrun(of slot: Int32) -> TimeSpan {
     let used = executions[slot].version
-    guard version.follows(.overruns), !jobs[version: used].definition.handler.isEmpty,
+    guard version.follows(settled: .overruns), !jobs[version: used].definition.handler.isEmpty,
       !jobs[version: used].definition.policy.usesLauncher
     else { return .zero }
     return executions[slot].options.attempts?.timeouts?.maxOverrun
@@ -111,7 +111,7 @@ extension StateMachine {
   private mutating func reportLate(
     _ execution: LiveExecution, _ output: inout ApplyOutput
   ) {
-    if version.follows(.jobHealth) {
+    if version.follows(settled: .jobHealth) {
       checkSoon(execution.job, &output)
     } else {
       raiseUpToVersion9(

@@ -39,7 +39,7 @@ enum FanOutList {
   /// lead to a list in the event itself.
   static func path(_ path: [Bytes], in json: Bytes, at version: UInt32) -> [Bytes] {
     var cursor = JSONCursor(json)
-    guard version.follows(.listsInEvents),
+    guard version.follows(settled: .listsInEvents),
       !(path.allSatisfy { cursor.enter($0) } && cursor.consume("[")),
       JobParameters.members(of: json).map(JobParameters.isEvent) == true
     else { return path }

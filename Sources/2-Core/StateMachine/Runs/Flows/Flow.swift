@@ -57,17 +57,14 @@ struct Flow: Sendable {
     /// The stored size of the ended parts that retention keeps together with this run.
     var partBytes = 0
 
-    // The remaining fields are set from machine version 11 on.
-
     var site = RunSite()
     var stop: FlowStop?
     var held = HeldLimits()
     /// The window scopes in which a part of the run has started.
     var startedIn: [UInt64] = []
-    /// The retries that a sub-flow has used, or `noRetries` once it has been cancelled. It is set from
-    /// machine version 12 on.
+    /// The retries that a sub-flow has used, or `noRetries` once it has been cancelled.
     var retries = 0
-    /// The known hosts that a run on all hosts has left out. It is set from machine version 12 on.
+    /// The known hosts that a run on all hosts has left out.
     var omitted: [OmittedHosts] = []
 
     fileprivate var hasVersion11Fields: Bool {

@@ -23,7 +23,7 @@ extension FlowCheck {
         span: step.retryDelay, key(isManifest ? "retryDelay" : "retry_delay"), maxDuration)
       let reader = Reader(
         step: step, job: job, earlier: earlier[step.name] ?? [], parameters: parameters,
-        hasSixRules: version.follows(.sixRules))
+        hasSixRules: version.follows(settled: .sixRules))
       try reader.checkCondition(key("condition"))
       try reader.checkInputs(key("inputs"))
       if case .unrecognized(let value) = step.retryScope {

@@ -50,27 +50,20 @@ enum FlowCheck {
     separator(in: steps) == "/" ? "\(steps)/\(index)/\(key)" : "\(steps)[\(index)].\(key)"
   }
 
-  static func steps(of job: Job, _ path: String, at version: UInt32) throws(Refusal) {
+  static func steps(of job: Job, _ path: String) throws(Refusal) {
     let steps = job.steps
     guard !steps.isEmpty else { return }
     if !job.handler.isEmpty { throw .exclusive(path, other: "handler") }
     if job.isCommand { throw .exclusive(path, other: "command") }
-    if !version.follows(.stepsOnHosts), job.target?.isSpread == true {
-      throw .exclusive(path, other: "target")
-    }
     if job.atBoot { throw .exclusive(path, other: "at_boot") }
     guard steps.count <= maxSteps else {
       throw .tooMany(path, count: steps.count, maximum: maxSteps)
     }
     var names: Set<Bytes> = []
     for (index, step) in steps.enumerated() {
-      if let refusal = Names.refuse(job: step.name, field(path, index, "name"), at: version) {
-        throw refusal
-      }
-      if let refusal = Names.refuse(job: step.jobName, field(path, index, "job"), at: version) {
-        throw refusal
-      }
-      try check(step, at: version) { field(path, index, $0) }
+      if let refusal = Names.refuse(job: step.name, field(path, index, "name")) { throw refusal }
+      if let refusal = Names.refuse(job: step.jobName, field(path, index, "job")) { throw refusal }
+      try check(step) { field(path, index, $0) }
       guard names.insert(Bytes(step.name.utf8)).inserted else {
         throw .givenTwice(field(path, index, "name"), name: step.name)
       }
@@ -112,10 +105,8 @@ enum FlowCheck {
     try undoes(of: job, path)
   }
 
-  /// Validates the fields of a step that machine version 10 added.
-  private static func check(_ step: FlowStep, at version: UInt32, field: (String) -> String)
-    throws(Refusal)
-  {
+  /// Validates the fields of a step other than its name and its job.
+  private static func check(_ step: FlowStep, field: (String) -> String) throws(Refusal) {
     if !step.runsJob, !step.job.isEmpty { throw .exclusive(field("command"), other: "job") }
     try LaunchCheck.command(step.command, field("command"))
     if step.needsNothing, !step.needs.isEmpty {
@@ -132,7 +123,7 @@ enum FlowCheck {
     try Bounds.check(text: step.forEach, forEach, 1_024)
     if step.forEach.isEmpty {
       if step.parallel > 0 { throw .required(forEach) }
-    } else if step.listSource == nil, step.listOutput == nil || !version.follows(.sixRules) {
+    } else if step.listSource == nil, step.listOutput == nil {
       throw .flow(FlowRefusal(.badListPointer, forEach, names: [step.forEach]))
     }
     guard case .payload(let path) = step.listSource, !step.payload.isEmpty else { return }

@@ -14,7 +14,7 @@ struct FlowEnd: Sendable, Hashable {
   var away: [String] = []
   /// The approximate size of the flow's archive, and of the parts that are retained with the run.
   var bytes = 0
-  /// The part that made the flow fail. It is recorded from machine version 10 on.
+  /// The part that made the flow fail.
   var failedPart: FailedPart?
   var site = RunSite()
   /// Whether this is a whole run on many hosts, of which all but one have completed.

@@ -70,8 +70,6 @@ struct FlowMember: Sendable, Hashable {
   /// The members of this member's own flow, before that flow is created and after it has closed.
   var inner: [FlowMember] = []
 
-  // These fields are set from machine version 10 on.
-
   var rule = StepRule()
   /// Whether the items of a step with `for_each` are known. They are in `inner`.
   var hasList = false
@@ -80,8 +78,6 @@ struct FlowMember: Sendable, Hashable {
   /// The beginning of the execution's error message. A step that lacks a value has the value's name
   /// here, and one that is treated as done has the operator's note.
   var error = ""
-
-  // These fields are set from machine version 11 on.
 
   /// The host of the member's latest attempt, or empty if it has not started on a worker.
   var ranOn = ""
@@ -95,8 +91,6 @@ struct FlowMember: Sendable, Hashable {
   var hasStarted = false
   /// Whether the member is or contains a cleanup step that failed and was not allowed to.
   var hasFailedCleanup = false
-
-  // These fields are set from machine version 12 on.
 
   /// Whether the host `ranOn` will not return once its worker has gone.
   var ranOnEphemeral = false
@@ -213,7 +207,7 @@ struct FlowSize: Sendable, Hashable {
 }
 
 extension RecordWriter {
-  /// Writes a kind. Its highest bit announces the fields of machine version 10.
+  /// Writes a kind. Its highest bit announces that further fields follow.
   mutating func kind(_ kind: Flow.Kind, isExtended: Bool) {
     byte(kind.rawValue | (isExtended ? 0x80 : 0))
   }

@@ -13,8 +13,6 @@ struct FlowOptions: Sendable, Hashable {
   var policy = Execution.ChildPolicy.unspecified
   var target: Target?
 
-  // These fields are set from machine version 10 on.
-
   /// The request's own policy and target, if `policy` and `target` include values from the job.
   var requested: Requested?
   /// The host of the outermost fleet run above the execution's parent.
@@ -32,7 +30,7 @@ struct FlowOptions: Sendable, Hashable {
   /// an item.
   var itemNumber = 0
 
-  // These fields are set from machine version 11 on, and are stored only if `run` is set.
+  // The following fields are stored only if `run` is set.
 
   /// The top-level execution, in that execution itself and in its parts at any depth.
   var run = RecordID.none
@@ -44,8 +42,6 @@ struct FlowOptions: Sendable, Hashable {
   /// The enclosing execution that stores this part's payload, and the size of that payload.
   var payloadOwner = RecordID.none
   var payloadBytes = 0
-
-  // These fields are set from machine version 12 on.
 
   /// Whether the run follows the rules of that version. See `FlowRules`.
   var followsSixRules = false

@@ -5,7 +5,7 @@ import Units
 struct FlowLine: Sendable, Hashable {
   var priority: UInt8 = 0
   var queue = ""
-  /// A hash of what else decides whether the flow may begin. Set from machine version 11 on.
+  /// A hash of what else decides whether the flow may begin.
   var variant: UInt64 = 0
   /// The `HeldLimits.key` for which the flow has had to step aside, or 0.
   var key: UInt64 = 0

@@ -1,6 +1,6 @@
 import Units
 
-/// The known hosts that the fleet runs of each job have left out, from machine version 11 on.
+/// The known hosts that the fleet runs of each job have left out.
 struct LeftOutHosts: Sendable {
   struct Host: Sendable, Equatable {
     var name: Bytes

@@ -16,7 +16,7 @@ struct RunSite: Sendable, Hashable {
   var worker = ""
   /// The depth of the flow, by which a requeue tells its site from those of nested flows.
   var depth = 0
-  /// How many levels above the flow the run is whose host it follows. Set from machine version 12 on.
+  /// How many levels above the flow the run is whose host it follows.
   var levelsToHost = 0
   /// Until when a requeue can rely on the workspace. A live flow has the time that it inherited.
   var keptUntil = Instant.epoch

@@ -144,7 +144,8 @@ extension StateMachine {
     guard jobs[job: job].deletion == .orphaning else {
       return !jobs[job: job].deletion.allowsRetries
     }
-    return version.follows(.wholeRuns) && Admission.waitReason(ofJob: job, in: jobs) == .jobDisabled
+    return version.follows(settled: .wholeRuns)
+      && Admission.waitReason(ofJob: job, in: jobs) == .jobDisabled
   }
 
   /// Lets deleted jobs start executions again once only cleanup remains of them. Starts are allowed

@@ -51,7 +51,7 @@ extension StateMachine {
 
   /// Fixes an execution and the children that it already has. Does nothing if it is already fixed.
   mutating func fixRun(_ slot: Int32, _ output: inout ApplyOutput) {
-    guard version.follows(.fixedRuns) else { return }
+    guard version.follows(settled: .fixedRuns) else { return }
     let id = executions[slot].id
     if !executions[slot].isFixed { move(slot, to: fixedDefinition(of: slot), &output) }
     guard var source = flows[id]?.source, source.pins.isEmpty, !source.usesOuterPins else { return }

@@ -13,7 +13,7 @@ extension StateMachine {
     let own = new.options.flow?.asRequested ?? FlowOptions()
     var options = own
     let kind = merge(flowDefinition(of: new), into: &options, isBoot: new.origin == .boot)
-    if version.follows(.fixedRuns), options.policy != own.policy || options.target != own.target {
+    if options.policy != own.policy || options.target != own.target {
       options.requested = FlowOptions.Requested(policy: own.policy, target: own.target)
     }
     return (options, kind)
@@ -32,7 +32,9 @@ extension StateMachine {
     // In a run host by host, the job's policy applies to the hosts. A failed step ends its host's run.
     if hasSteps, !options.host.isEmpty { return .steps }
     if options.policy == .unspecified { options.policy = definition?.policy ?? .unspecified }
-    if !options.host.isEmpty || options.staysOnHost || hasSteps && !version.follows(.stepsOnHosts) {
+    if !options.host.isEmpty || options.staysOnHost
+      || hasSteps && !version.follows(settled: .stepsOnHosts)
+    {
       return hasSteps ? .steps : .children
     }
     options.target = options.target?.over(definition?.target) ?? definition?.target
@@ -61,12 +63,11 @@ extension StateMachine {
   /// Returns warnings about target fields that have no effect. `Services` cannot produce these,
   /// because the effect of a target without a mode depends on the job.
   func warnings(about target: Target, of job: Int32) -> [String] {
-    guard version.follows(.flows) else { return [] }
     let merged = target.over(flowDefinition(of: job)?.target)
     let launcher = jobs[version: jobs[job: job].current].definition.message.launcher
     return merged.warnings(forLauncher: launcher)
       + (target.mode == .unspecified ? merged.ignoredFieldWarnings : [])
-      + (version.follows(.runOptionWarnings) ? merged.fieldsWithoutWaves.map(\.warning) : [])
+      + merged.fieldsWithoutWaves.map(\.warning)
   }
 
   // MARK: Definitions
@@ -94,7 +95,7 @@ extension StateMachine {
       let name = step.jobName
       // A run also finds a step's job by its ID.
       guard step.runsJob, seen.insert(name).inserted,
-        let slot = version.follows(.rightsFollowWork)
+        let slot = version.follows(settled: .rightsFollowWork)
           ? jobs.slot(nameOrID: name) : jobs.slot(named: name)
       else {
         continue
@@ -128,7 +129,7 @@ extension StateMachine {
   }
 
   func checkFlows(of planned: [NewExecution]) throws(Refusal) {
-    guard version.follows(.flows), planned.contains(where: { mayHaveFlow($0) }) else { return }
+    guard planned.contains(where: { mayHaveFlow($0) }) else { return }
     var demand = Demand(
       walk: StepWalk(maxDepth: Int(settings.flowDepth), maxWidth: Int(settings.flowWidth)) { name in
         (try? job(name, "")).map { jobs[version: jobs[job: $0].current].definition }

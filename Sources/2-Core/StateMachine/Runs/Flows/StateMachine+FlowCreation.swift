@@ -7,7 +7,7 @@ extension StateMachine {
   /// one. Called by `createExecution`.
   mutating func enterFlows(_ new: inout NewExecution, _ id: RecordID, _ output: inout ApplyOutput) {
     // Earlier machine versions accept a child policy and a target, but ignore them.
-    guard version.follows(.flows) else {
+    guard version.follows(settled: .flows) else {
       new.options.flow = nil
       return
     }
@@ -92,8 +92,8 @@ extension StateMachine {
 
   func inherit(_ new: inout NewExecution, from parent: LiveExecution) {
     // A run with the default priority leaves its parts the priorities of their own jobs.
-    if !version.follows(.partsKeepPriority) || parent.priority != JobDefinition.defaultPriority
-      || new.options.isOwnPart
+    if !version.follows(settled: .partsKeepPriority)
+      || parent.priority != JobDefinition.defaultPriority || new.options.isOwnPart
     {
       new.priority = new.priority ?? parent.priority
     }
@@ -129,7 +129,7 @@ extension StateMachine {
     let first = source.otherRequesters.first ?? source.principal
     source.inherit(from: new, at: time)
     // The first request's options still apply, so its author remains a requester of the steps.
-    if version.follows(.indirectRequesters) { source.otherRequesters = [first] }
+    if version.follows(settled: .indirectRequesters) { source.otherRequesters = [first] }
     if source.isTooLarge { source.payload = [] }
     flows.put(source, of: id, &output)
   }

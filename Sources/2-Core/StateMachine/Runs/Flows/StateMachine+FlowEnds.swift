@@ -202,7 +202,7 @@ extension StateMachine {
     let endedParent = parentExecution(of: id)
     flows.remove(id, &output)
     // Followers of the joint log wait for the last part, which may end after the parent.
-    if version.follows(.jointLogs) { output.leaderEffects.append(.changed(execution: id)) }
+    output.leaderEffects.append(.changed(execution: id))
     if let endedParent {
       if endedParent.dedup != .zero {
         release(key: endedParent.dedup, of: id, &output)
@@ -273,7 +273,7 @@ extension StateMachine {
     }
     if store == nil, isPartial, !FlowArchive.hasSucceeded(source.archive) { throw .executionGone }
     // `planRequeue` adds the members.
-    if version.follows(.plannedRequeues) { return options }
+    if version.follows(settled: .plannedRequeues) { return options }
     if let store, !source.restartsFlow {
       (options.plan, options.store) = (members, store)
     } else {

@@ -27,10 +27,10 @@ extension StateMachine {
     case .requeue: options = try command.decode(RequeueCommand.init).sources.map(archivedFlow)
     case .executeJob, .triggerSchedule, .createSchedule, .updateSchedule, .startBackfill: break
     case .createConsumer, .updateConsumer, .seekConsumer, .startReplay, .startRequeueEvents:
-      guard version.follows(.rightsFollowWork) else { return CommandScope([]) }
+      guard version.follows(settled: .rightsFollowWork) else { return CommandScope([]) }
       return CommandScope(
         flowItems(of: scope.items.filter { $0.kind == .job }.map(\.target.name), []))
-    case .enableModule where version.follows(.rightsFollowWork):
+    case .enableModule where version.follows(settled: .rightsFollowWork):
       // Enabling creates the jobs that were declared while the module was disabled.
       let index = modules.index(nameOrID: try read(EnableModuleRequest.self).module)
       let declared = index.map { modules.modules[$0].definitions } ?? []
@@ -38,7 +38,7 @@ extension StateMachine {
       return CommandScope(flowItems(of: [], steps: steps, []))
     default: return CommandScope([])
     }
-    if version.follows(.rightsFollowWork),
+    if version.follows(settled: .rightsFollowWork),
       let job = scope.items.first.flatMap({ jobs.slot(named: $0.target.name) }), hasFlow(job: job),
       let payload = try onlyChoice(of: command),
       jobsCaused(byStarting: jobs[version: jobs[job: job].current].definition, with: payload)
@@ -113,7 +113,7 @@ extension StateMachine {
   /// Returns whether the principal may use a requeue's queue and run all jobs of its flow. Operations
   /// need this check because their step commands have no principal.
   func mayRepeatFlow(of source: RequeueSource, _ principal: String) -> Bool {
-    guard access.isOn, version.follows(.flows) else { return true }
+    guard access.isOn else { return true }
     let rights = access.rights(of: principal)
     var items = flowItems(of: [source.job.text], [archivedFlow(of: source)])
     items += running(source.job.text, in: source.queue).dropFirst()

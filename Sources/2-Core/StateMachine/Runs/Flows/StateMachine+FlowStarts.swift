@@ -95,7 +95,7 @@ extension StateMachine {
     var left = StateMachine.maxBeginsPerEntry
     // Jobs that share a pool must be ordered together.
     let waiting = flows.jobsWithLines
-    for group in version.follows(.wholeRuns) ? [waiting] : waiting.map({ [$0] }) {
+    for group in version.follows(settled: .wholeRuns) ? [waiting] : waiting.map({ [$0] }) {
       while left > 0, let (slot, stepsAside) = nextQueuedFlow(of: group) {
         let id = executions[slot].id
         if stepsAside { queueFlowByRules(slot, &output) } else { beginFlow(id, &output) }
@@ -188,7 +188,7 @@ extension StateMachine {
   /// Returns the parent, at this level or above, whose job is disabled or frozen. While there is
   /// one, the flow starts no further step or wave.
   func pausedParent(of id: RecordID) -> Int32? {
-    guard version.follows(.pausesStopFlows) else { return nil }
+    guard version.follows(settled: .pausesStopFlows) else { return nil }
     var id = id
     while let source = flows[id]?.source, let slot = executions.slot(of: id),
       flows[id]?.progress.stop == nil

@@ -291,7 +291,7 @@ extension StateMachine {
   mutating func passCancellation(
     to id: RecordID, note: String, grace: TimeSpan?, _ output: inout ApplyOutput
   ) {
-    guard version.follows(.cancellationReachesParts), !flows.isEmpty else { return }
+    guard version.follows(settled: .cancellationReachesParts), !flows.isEmpty else { return }
     flows.update(id, &output) {
       if $0.stop == nil || $0.cancelNote.isEmpty { $0.cancelNote = note }
       $0.cancelGrace = grace

@@ -275,7 +275,7 @@ extension StateMachine {
 
   /// A step may receive the whole event, and so the values of a schema's other properties too.
   private func deniedProperty(in payload: Bytes, of part: FlowOptions, _ slot: Int32) -> String? {
-    guard access.isOn, version.follows(.teams), !part.isCommandStep,
+    guard access.isOn, version.follows(settled: .teams), !part.isCommandStep,
       case let job = jobs[version: slot].definition.message, !job.payloadSchema.isEmpty,
       let root = JobParameters.members(of: payload), JobParameters.isEvent(root),
       let given = root.value(named: "payload")?.objectMembers,

@@ -183,7 +183,7 @@ extension StateMachine {
     else { return }
     // Work that any worker could stop leaves nothing on this one, so the run need not stay with it.
     let isElsewhere =
-      sessions[session].runsOnlyLaunchers(at: version) && executions[slot].addedHost.isEmpty
+      sessions[session].runsOnlyLaunchers && executions[slot].addedHost.isEmpty
       && executions[slot].launch?.has(.stopAnywhere) == true
       && !hasWorkspace(executions[slot].version)
     let (host, worker) = (isElsewhere ? "" : hostLabel(of: slot), sessions[session].name)

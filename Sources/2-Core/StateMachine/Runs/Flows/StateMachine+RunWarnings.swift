@@ -62,17 +62,7 @@ extension StateMachine {
     guard let flow = flowDefinition(of: job), !flow.steps.isEmpty, !flow.hasCommands else {
       return []
     }
-    var warnings: [String] = []
-    if !request.pools.isEmpty, !version.follows(.wholeRuns) {
-      warnings.append(
-        """
-        pools has no effect, because a job with steps does not run on a worker: set it on the \
-        steps' jobs instead
-        """)
-    }
-    guard version.follows(.runOptionWarnings) else { return warnings }
-    let hasKey = !request.concurrencyKey.isEmpty && !version.follows(.wholeRuns)
-    warnings += (request.attemptOptions + (hasKey ? ["concurrency_key"] : [])).map {
+    var warnings = request.attemptOptions.map {
       """
       \($0) has no effect, because every step runs another job with that job's settings: set it \
       on the steps' jobs instead

@@ -88,8 +88,7 @@ extension StateMachine {
   func liveRuns(of job: Int32) -> Int {
     let live = jobs[job: job].live
     // The parts of a cancelled run may still be stopping.
-    return version.follows(.jobsCountWholeRuns)
-      ? max(min(live, 1), live - jobs[job: job].liveParts) : live
+    return max(min(live, 1), live - jobs[job: job].liveParts)
   }
 
   /// Divides `liveRuns` into those that wait and those that are in progress.
@@ -102,9 +101,8 @@ extension StateMachine {
   /// Returns how many of `liveRuns` are in progress. A flow of steps, hosts or items is in progress
   /// once it has begun.
   private func runningRuns(of job: Int32) -> Int {
-    guard version.follows(.jobsCountWholeRuns), jobs[job: job].liveParts > 0 else {
-      return jobs[job: job].running
-        + (version.follows(.jobsCountWholeRuns) ? flows.running[jobs[job: job].id] ?? 0 : 0)
+    guard jobs[job: job].liveParts > 0 else {
+      return jobs[job: job].running + (flows.running[jobs[job: job].id] ?? 0)
     }
     var (next, count, examined) = (executions.first(ofJob: job), 0, 0)
     while let slot = next, examined < FlowSize.max.members {

@@ -86,7 +86,7 @@ extension StateMachine {
       let host = options.boundHost
       let isAway =
         known.flatMap { $0.host == host ? $0.isAway : nil } ?? isHostAway(of: member.execution)
-      if isAway, version.follows(.disposableWorkers), !knows(host: host) {
+      if isAway, version.follows(settled: .disposableWorkers), !knows(host: host) {
         rebind(slot, &output)
         if executions[slot].options.flow?.boundHost.isEmpty == true { continue }
       }

@@ -62,7 +62,7 @@ extension StateMachine {
   func outputs(_ values: [Label], of id: LeaseID, _ field: String, hasFailed: Bool = false)
     throws(Refusal) -> StepOutputs?
   {
-    guard version.follows(.wholeRuns), let slot = lease(id.execution, id.token, .none),
+    guard let slot = lease(id.execution, id.token, .none),
       let options = executions[slot].options.flow, let index = options.memberIndex,
       let source = flows[options.parent]?.source, keepsOutputs(of: options)
     else { return nil }

@@ -45,7 +45,7 @@ extension StateMachine {
 
   func hostSearch(of slot: Int32) -> HostSearch {
     let live = executions[slot]
-    guard version.follows(.fixedRuns) else {
+    guard version.follows(settled: .fixedRuns) else {
       return HostSearch(
         version: jobs[job: live.job].current, queue: live.queue, placement: live.placement)
     }
@@ -104,7 +104,7 @@ extension StateMachine {
     -> Bool
   {
     if let flow = jobs[version: version].definition.policy.flow?.value, !flow.steps.isEmpty,
-      !flow.hasCommands, self.version.follows(.stepsOnHosts)
+      !flow.hasCommands, self.version.follows(settled: .stepsOnHosts)
     {
       return kind.requirements?.selectors.allSatisfy { $0.matches(session) } ?? true
         && permits(hostOf: session, in: kind.module)
@@ -118,7 +118,7 @@ extension StateMachine {
     func add(_ session: SessionState, isAway: Bool) {
       let name = Bytes(session.hostLabel.utf8)
       guard !name.isEmpty, isEligible(session, kind, version: search.version) else { return }
-      if isAway, session.isEphemeral, version.follows(.disposableWorkers) { return }
+      if isAway, session.isEphemeral, version.follows(settled: .disposableWorkers) { return }
       var host = hosts[name] ?? TargetHost(name: name)
       host.isAway = host.isAway && isAway
       host.isPreferred = host.isPreferred || kind.requirements?.preferred?.matches(session) == true
@@ -140,7 +140,7 @@ extension StateMachine {
       hosts[name] = TargetHost(name: name)
     }
     // A one-off command causes no alert about the hosts that it omits, so it fails there instead.
-    if target.seenWithin == nil, search.isFleet, version.follows(.namedOmissions),
+    if target.seenWithin == nil, search.isFleet, version.follows(settled: .namedOmissions),
       isOneOff(job: jobs[version: search.version].job)
     {
       for name in knownHosts(thatLeft: search, unlistedAfter: time) where hosts[name] == nil {
@@ -173,7 +173,7 @@ extension StateMachine {
     // A worker declares no features while it starts.
     guard
       !hasOwnWorker(host: host)
-        || self.version.follows(.namedOmissions)
+        || self.version.follows(settled: .namedOmissions)
           && workers(onHost: host).allSatisfy({ !$0.capabilities.features.isEmpty })
     else { return false }
     return !hasWorker(onHost: host, for: kind, version: version)
@@ -269,7 +269,7 @@ extension StateMachine {
   /// Returns whether an execution could not start even if its host were present. The wait for the
   /// host does not count during that time.
   private func isHeldBack(_ slot: Int32) -> Bool {
-    guard version.follows(.pausesStopFlows) else { return false }
+    guard version.follows(settled: .pausesStopFlows) else { return false }
     let reason = Admission.waitReason(of: slot, in: self)
     return reason?.stopsFlows == true && reason != .notBefore
       || executions[slot].blocks.contains(.approval)
@@ -278,11 +278,11 @@ extension StateMachine {
   /// Returns whether a scheduled fleet run only waits for hosts that are away, and would keep the other
   /// hosts from their next run. A wait that the job has chosen is never cut short.
   private func mustYieldToNextRun(_ id: RecordID, _ target: Target) -> Bool {
-    guard version.follows(.shortHostWaits), target.waitForHost == nil, let flow = flows[id],
-      flow.source.kind == .hosts, let run = parentExecution(of: flow.source.top),
-      run.role.isRegular,
-      let schedule = schedules.index(of: run.schedule).map({ schedules[$0] }),
-      schedule.isActive, schedule.overlap != .allow, let next = schedule.next,
+    guard version.follows(settled: .shortHostWaits), target.waitForHost == nil,
+      let flow = flows[id], flow.source.kind == .hosts,
+      let run = parentExecution(of: flow.source.top), run.role.isRegular,
+      let schedule = schedules.index(of: run.schedule).map({ schedules[$0] }), schedule.isActive,
+      schedule.overlap != .allow, let next = schedule.next,
       next <= time + Self.hostCheckInterval(for: target) * 2
     else { return false }
     return flow.members.contains(where: \.isOver)
@@ -331,7 +331,8 @@ extension StateMachine {
     let isHeld = member.kind != .hosts && hosts.maintenance[host] != nil
     // A forgotten host will not return, and the wait would hold up the job's next run on all the others.
     let isForgotten =
-      isAway && member.kind == .hosts && version.follows(.shortHostWaits) && !knows(host: host)
+      isAway && member.kind == .hosts && version.follows(settled: .shortHostWaits)
+      && !knows(host: host)
     let wait = isForgotten ? .zero : wait
     if isAway, member.kind == .hosts,
       isUnsuitable(host, Admission.kind(of: slot, in: self), version: executions[slot].version)

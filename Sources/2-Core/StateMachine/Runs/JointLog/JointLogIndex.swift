@@ -66,7 +66,7 @@ extension [FlowMember] {
 extension StateMachine {
   /// Marks the index of a new flow as complete, unless its parent or its members have run before.
   func openJointLog(of id: RecordID, plan: [FlowMember], _ output: inout ApplyOutput) {
-    guard version.follows(.jointLogs), !plan.hasExecutions,
+    guard version.follows(settled: .jointLogs), !plan.hasExecutions,
       executions.slot(of: id).map({ executions[$0].attempt }) ?? 0 == 0
     else { return }
     output.put(JointLogIndex.completeKey(of: id), [0])
@@ -76,7 +76,7 @@ extension StateMachine {
   mutating func addToJointLogs(
     chunkAt offset: UInt64, bytes: Int, of slot: Int32, _ output: inout ApplyOutput
   ) -> JointLogIndex.Listing {
-    guard version.follows(.jointLogs), !flows.isEmpty else { return [] }
+    guard version.follows(settled: .jointLogs), !flows.isEmpty else { return [] }
     let id = executions[slot].id
     var (options, listing) = (executions[slot].options.flow, JointLogIndex.Listing())
     guard flows[id] != nil || options?.memberIndex != nil else { return [] }

@@ -38,11 +38,10 @@ extension StateMachine {
       : try JointLogCursor(request.pageToken, in: id, field: "page_token")
     let isLive = executions.slot(of: id) != nil || batches.contains { $0.isUncreated(id) }
     let isLiveFlow = flows[id] != nil
-    let isIndexing = isLiveFlow && version.follows(.jointLogs)
     var reader = JointLogReader(
       run: id, request: request, maxLines: size, visibility: visibility,
-      isSettled: isIndexing || !isLive, answer: answer, isLiveFlow: isLiveFlow,
-      page: JointLogPage(next: cursor, isOpen: isLive || isIndexing))
+      isSettled: isLiveFlow || !isLive, answer: answer, isLiveFlow: isLiveFlow,
+      page: JointLogPage(next: cursor, isOpen: isLive || isLiveFlow))
     // Visiting all members takes time, so pages in the middle of the index do without them.
     let needsParts = request.tail ? cursor == .end || cursor <= .indexStart : !cursor.isIndexed
     if needsParts, isLive || isLiveFlow { reader.liveParts = JointLogParts(of: id, in: flows) }

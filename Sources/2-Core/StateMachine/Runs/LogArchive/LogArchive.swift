@@ -109,8 +109,7 @@ extension StateMachine {
   /// After a restore, the original cluster may still be running and need its objects. A recovery
   /// abandons the original.
   mutating func inheritLogBuckets(after cause: RecoverCommand.Cause, _ output: inout ApplyOutput) {
-    guard cause == .restore || !version.follows(.recoveryKeepsLogObjects) else { return }
-    guard !logArchive.buckets.isEmpty else { return }
+    guard cause == .restore, !logArchive.buckets.isEmpty else { return }
     for index in logArchive.buckets.indices { logArchive.buckets[index].isInherited = true }
     settings.logBucket.deleteInherited = false
     output.put(Keys.key(.setting), settings.encoded())

@@ -162,7 +162,7 @@ extension StateMachine {
     // target selects.
     var filter = selection.eventFilter
     filter.includeSystem = true
-    let matcher = try EventMatcher(filter, field: "filter", at: version)
+    let matcher = try EventMatcher(filter, field: "filter")
     return EventSearch(
       selection: selection, source: .log { isWanted($0, &$1) && matcher.matches($0, work: &$1) })
   }

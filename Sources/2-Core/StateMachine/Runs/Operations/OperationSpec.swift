@@ -85,12 +85,10 @@ public struct OperationSpec: Hashable, Sendable {
   var spacing: TimeSpan { events?.spacing ?? backfill.spacing }
 
   /// Throws if the filter cannot be parsed.
-  public func checkFilter() throws(Failure) {
-    _ = try selection(.all, at: StateMachine.newestVersion)
-  }
+  public func checkFilter() throws(Failure) { _ = try selection(.all) }
 
   /// Returns the filter for the executions that the operation acts on.
-  func selection(_ visibility: Visibility, at version: UInt32) throws(Failure) -> ExecutionFilter {
+  func selection(_ visibility: Visibility) throws(Failure) -> ExecutionFilter {
     var selection = ExecutionFilter(
       try Filter(parsing: filter, fields: ExecutionField.all), visibility)
     switch kind {
@@ -110,9 +108,7 @@ public struct OperationSpec: Hashable, Sendable {
       (selection.requiresFailure, selection.onlyRequeueable) = (failedOnly, true)
       // Repeating the request with the same filter must not run the same work again.
       selection.excludesRequeued = true
-      if version.follows(.requeuesSingleHosts) {
-        selection.fleetHosts = selection.alternatives(.host).joined().map(\.text)
-      }
+      selection.fleetHosts = selection.alternatives(.host).joined().map(\.text)
     case .backfill, .replay, .requeueEvents, .discardEvents: selection.keepStates { _ in false }
     }
     return selection

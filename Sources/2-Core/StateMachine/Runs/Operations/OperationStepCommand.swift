@@ -12,15 +12,14 @@ public struct OperationStepCommand: Hashable, Sendable {
   /// grant is applied before this step, an operation that cancels waiting executions must not
   /// cancel the one that is now running.
   var liveStates: UInt8 = 0
-  /// Whether a cancellation extends from a host, an item or a command step to its run. Used from
-  /// machine version 10 on.
+  /// Whether a cancellation extends from a host, an item or a command step to its run.
   var cancelsRuns = false
-  /// Whether a cancellation skips the flows that have started meanwhile. From machine version 11 on.
+  /// Whether a cancellation skips the flows that have started meanwhile.
   var sparesStartedFlows = false
   /// Used instead of `executions` for a requeue.
   var requeues: [Requeue] = []
   var definitions = KeptDefinitions()
-  /// For a requeue by host, the hosts on which fleet runs run again. From machine version 12 on.
+  /// For a requeue by host, the hosts on which fleet runs run again.
   var hosts: [String] = []
   /// Used instead of `executions` for events: `events` for a job, and `stubs` for a consumer.
   var events: [EventRecord] = []

@@ -36,7 +36,7 @@ extension StateMachine {
     if let batch = batches.first, batch.first < operation.tally.end { return nil }
     do throws(Failure) {
       let visibility = visibility(for: operation.creator, as: .operator)
-      let selection = try operation.spec.selection(visibility, at: version)
+      let selection = try operation.spec.selection(visibility)
       if operation.tally.isComplete { return .query(nextStep(of: operation, selection)) }
       return .query(
         count(selection, after: operation.tally) { tally in
@@ -94,7 +94,7 @@ extension StateMachine {
       let tally = Tally(complete: UInt64(owners.count { visibility.shows(job: $0) }))
       return .answer(StartOperationCommand(spec, tally).encoded())
     }
-    return count(try spec.selection(visibility, at: version), after: start.tally) {
+    return count(try spec.selection(visibility), after: start.tally) {
       .answer(StartOperationCommand(spec, $0).encoded())
     }
   }
@@ -130,11 +130,9 @@ extension StateMachine {
       return plan.begin(
         ExecutionSearch.Goal(
           maximum: StateMachine.maxPerStep, parts: [.state, .creation, .deadLetter]
-        ) { [version, empty, keeps = operation.spec.keepsDefinition] in
-          StateMachine.requeueStep(empty, $0, at: version).then { end in
-            guard keeps, version.follows(.requeueKeepsEarlierDefinition),
-              case .answer(let step) = end
-            else { return end }
+        ) { [empty, keeps = operation.spec.keepsDefinition] in
+          StateMachine.requeueStep(empty, $0).then { end in
+            guard keeps, case .answer(let step) = end else { return end }
             return StateMachine.addKeptDefinitions(toStep: step)
           }
         })
@@ -142,16 +140,13 @@ extension StateMachine {
     let maximum =
       operation.spec.kind == .reprioritize
       ? movable(plan.live, to: operation.spec.priority) : StateMachine.maxPerStep
-    let cancelsRuns =
-      version.follows(.operationsCoverWholeRuns) && operation.spec.kind == .cancel
-      && !selection.namesParts
-    let spares = selection.sparesStartedFlows && version.follows(.cancellationSparesFlows)
+    let cancelsRuns = operation.spec.kind == .cancel && !selection.namesParts
     return plan.begin(
       ExecutionSearch.Goal(maximum: maximum) { [empty] result in
         var step = empty
         step.executions = result.matches.map(\.id)
         (step.liveStates, step.cancelsRuns) = (selection.liveStates, cancelsRuns)
-        step.sparesStartedFlows = spares
+        step.sparesStartedFlows = selection.sparesStartedFlows
         (step.last, step.isFinal) = (result.next, result.next == .none)
         return .answer(step.encoded())
       })
@@ -168,7 +163,7 @@ extension StateMachine {
   }
 
   private static func requeueStep(
-    _ empty: OperationStepCommand, _ result: ExecutionSearch.Result, at version: UInt32
+    _ empty: OperationStepCommand, _ result: ExecutionSearch.Result
   ) -> QueryStep {
     var step = empty
     (step.last, step.isFinal) = (result.next, result.next == .none)
@@ -188,8 +183,7 @@ extension StateMachine {
       bytes += creation.labels.reduce(0) { $0 + $1.key.utf8.count + $1.value.utf8.count }
       step.requeues.append(
         OperationStepCommand.Requeue(
-          source: RequeueSource(match.id, creation, separate: nil, version: version),
-          jobVersion: creation.version,
+          source: RequeueSource(match.id, creation, separate: nil), jobVersion: creation.version,
           wasDeadLetter: match.isDeadLetter))
     }
     if large.isEmpty { return addingArchives(to: step) }

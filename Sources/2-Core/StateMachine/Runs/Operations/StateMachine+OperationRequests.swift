@@ -11,7 +11,7 @@ extension StateMachine {
     try check(start.spec)
     if start.spec.ids.isEmpty { try checkRoom(forOperationOf: command.principal) }
     var operation = OperationRecord(entry.nextID(), start, creator: command.principal, at: time)
-    if start.spec.kind == .backfill, version.follows(.backfillsReportRuns) {
+    if start.spec.kind == .backfill, version.follows(settled: .backfillsReportRuns) {
       operation.runs = BackfillRuns()
     }
     if start.spec.kind == .discardEvents, let id = start.spec.events?.target.id,

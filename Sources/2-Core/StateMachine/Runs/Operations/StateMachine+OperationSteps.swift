@@ -72,20 +72,21 @@ extension StateMachine {
   private mutating func touch(
     _ step: OperationStepCommand, for operation: inout OperationRecord, _ output: inout ApplyOutput
   ) -> Bool {
-    let isPurge = version.follows(.operationsCoverWholeRuns) && operation.spec.kind == .purge
-    let spares = step.sparesStartedFlows && version.follows(.cancellationSparesFlows)
+    let isPurge =
+      version.follows(settled: .operationsCoverWholeRuns) && operation.spec.kind == .purge
     var (begun, busy) = ([RecordID: Bool](), [RecordID: Bool]())
     for id in step.executions {
       let slot = executions.slot(of: id)
       if let slot,
         executions[slot].briefState & step.liveStates == 0
           || isPurge && isSparedByPurge(slot, known: &begun)
-          || spares && isSparedByCancellation(slot, of: step.liveStates, &begun, &busy)
+          || step.sparesStartedFlows
+            && isSparedByCancellation(slot, of: step.liveStates, &begun, &busy)
           || operation.spec.kind == .cancel && !step.cancelsRuns
             && isCleanupPart(executions[slot].options.flow)
       {
         operation.skipped += 1
-      } else if let slot, version.follows(.operationsCoverWholeRuns), step.cancelsRuns,
+      } else if let slot, version.follows(settled: .operationsCoverWholeRuns), step.cancelsRuns,
         mayChange(job: jobs[job: executions[slot].job].id, operation)
       {
         let stopsRunning = step.liveStates & LiveBrief.running != 0
@@ -130,7 +131,7 @@ extension StateMachine {
       removeReady(before)
       makeReady(executions[slot], at: slot)
     }
-    if version.follows(.flowsWaitByPriority), flows[before.id]?.progress.stage == .queued {
+    if version.follows(settled: .flowsWaitByPriority), flows[before.id]?.progress.stage == .queued {
       flows.update(before.id, &output) { $0.line.priority = priority }
     }
     putLive(slot, &output)
@@ -224,7 +225,7 @@ extension StateMachine {
     (new.queue, new.priority) = (ownQueue(ofSchedule: index), ownPriority(ofSchedule: index))
     new.origin = .backfill
     new.backfill = operation.id
-    if version.follows(.backfillRoles) {
+    if version.follows(settled: .backfillRoles) {
       new.role = operation.spec.backfill.overlap == .allow ? .parallelBackfill : .backfill
     }
     new.principal = operation.creator

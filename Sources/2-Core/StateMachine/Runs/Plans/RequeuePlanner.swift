@@ -52,7 +52,7 @@ struct RequeuePlanner {
   }
 
   var ignoresFailures: Bool { options.policy == .ignore }
-  var followsSixRules: Bool { machine.version.follows(.sixRules) }
+  var followsSixRules: Bool { machine.version.follows(settled: .sixRules) }
 
   /// Returns the planner for the flow that a member will open.
   func below(_ member: FlowMember, changedBy cause: String? = nil) -> RequeuePlanner {

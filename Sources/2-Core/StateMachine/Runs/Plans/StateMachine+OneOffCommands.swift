@@ -44,9 +44,7 @@ extension StateMachine {
     // If the command contains a password, the leader has attached a masked copy.
     let values = command.item.auditValues
     if values.isEmpty { audit.note = request.command }
-    if version.follows(.auditValues) {
-      audit.details = Boxed(AuditDetails(execution: id, values: values))
-    }
+    audit.details = Boxed(AuditDetails(execution: id, values: values))
     entry.audit.add(audit)
     return answer(output) {
       var execution = Rendering.live(self, id)
@@ -57,7 +55,7 @@ extension StateMachine {
 
   /// Refuses a command that would wait in vain, because none of its known hosts allows its user.
   private func checkUser(of job: Job, _ rule: PlacementRule?) throws(Refusal) {
-    guard version.follows(.namedOmissions), !job.user.isEmpty,
+    guard version.follows(settled: .namedOmissions), !job.user.isEmpty,
       let requirements = Requirements.of(.of(job), rule)
     else { return }
     let added = hosts.added.all.filter { !hasOwnWorker(host: $0.name) }.map(\.identity)
@@ -111,7 +109,7 @@ extension StateMachine {
   var oneOffScope: CommandScope { CommandScope(CommandScope.cluster().items, subject: nil) }
 
   /// Returns whether apply treats a job as that of a one-off command.
-  func isOneOff(job: Int32) -> Bool { version.follows(.oneOffCommands) && jobs[job: job].isOneOff }
+  func isOneOff(job: Int32) -> Bool { jobs[job: job].isOneOff }
 }
 
 extension JobState {

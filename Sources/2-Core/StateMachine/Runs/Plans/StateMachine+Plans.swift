@@ -19,8 +19,6 @@ extension StateMachine {
     machine.time = now
     var plan = machine.runPlan(of: machine.plannedPart(of: slot), visibility)
     plan.fixed = executions[slot].isFixed
-    // Earlier machine versions do not fix a run, so an approval cannot be tied to its plan.
-    if !version.follows(.approvedPlans) { plan.fingerprint = "" }
     return .answer(plan.encoded())
   }
 
@@ -97,7 +95,7 @@ extension StateMachine {
 
   /// Refuses an approval of a plan that the execution no longer has.
   func checkPlan(of slot: Int32, against fingerprint: String) throws(Refusal) {
-    guard version.follows(.approvedPlans), !fingerprint.isEmpty,
+    guard !fingerprint.isEmpty,
       PlanWalk(plannedPart(of: slot), in: self, showingTo: nil).plan.fingerprint != fingerprint
     else { return }
     throw .approval(ApprovalRefusal(.planChanged))
@@ -106,7 +104,7 @@ extension StateMachine {
   /// Selects the hosts of a run that has just been approved, because a later command of the same entry
   /// could add a host. If the selection fails, the flow fails when it is next advanced.
   mutating func selectApprovedHosts(of slot: Int32, _ output: inout ApplyOutput) {
-    guard version.follows(.approvedPlans), let flow = flows[executions[slot].id],
+    guard version.follows(settled: .approvedPlans), let flow = flows[executions[slot].id],
       flow.source.kind == .hosts,
       !flow.progress.hasMembers
     else { return }

@@ -55,7 +55,7 @@ extension StateMachine {
   /// Warns about a schedule that seems to pass a parameter under a wrong or a former name.
   func warnings(aboutScheduledValuesOf job: Int32) -> [Warning] {
     let schema = jobs[version: jobs[job: job].current].definition.message.payloadSchema
-    guard version.follows(.strayScheduleValues), !schema.isEmpty else { return [] }
+    guard !schema.isEmpty else { return [] }
     let passing = scheduleIndexes(of: job).prefix(20).map { schedules[$0] }
       .filter { (1...4_096).contains($0.payload.count) }
     guard !passing.isEmpty, let parameters = JobParameters(schema: schema),

@@ -1,8 +1,8 @@
 import Messages
 import Units
 
-/// Decides which steps of one flow a requeue runs. The rules only ever add work, and are applied until
-/// they change nothing. `+Inputs` has those that machine version 12 added.
+/// Decides which steps of one flow a requeue runs. The rules only ever add work, and are applied
+/// until they change nothing. `+Inputs` has the rules about changed inputs.
 struct StepRepeats {
   struct Decision: Equatable {
     var reason = RequeuePlan.Reason.kept

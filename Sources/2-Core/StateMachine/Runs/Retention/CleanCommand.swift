@@ -1,7 +1,6 @@
 import Units
 
-/// One step of retention, from machine version 9 on. `RetentionPlanner` computes it outside of
-/// apply.
+/// One step of retention. `RetentionPlanner` computes it outside of apply.
 struct CleanCommand: Hashable, Sendable {
   /// The oldest executions of one series, which the step removes.
   struct Removal: Hashable, Sendable {
@@ -39,7 +38,7 @@ struct CleanCommand: Hashable, Sendable {
   /// The total size of the events in `history` that the ledger has counted.
   var trimmedEventBytes: UInt64 = 0
   var events: EventCleaning?
-  /// The job versions that no execution uses. From machine version 10 on.
+  /// The job versions that no execution uses.
   var versions: [ExpiredVersion] = []
 
   // The remaining properties update the ledger's counts.

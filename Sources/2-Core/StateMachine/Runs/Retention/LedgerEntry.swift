@@ -170,7 +170,7 @@ enum LedgerNote: Hashable, Sendable {
   case unmeasured(RecordID)
   /// A client deleted an execution. Its ledger entry, if there is one, is under this key.
   case deleted(key: Bytes)
-  /// A run was removed, so its parts must be removed too. Used from machine version 10 on.
+  /// A run was removed, so its parts must be removed too.
   case runRemoved(RecordID, job: RecordID)
 
   func encoded() -> Bytes {

@@ -34,9 +34,6 @@ public struct RetentionPlanner: Sendable {
   /// since.
   private var traffic: RetentionWork?
   private var owed = RetentionWork()
-  /// The id at which the scan of ended executions continues. Only used before machine version 9.
-  private var scanStart = RecordID.none
-  private var usesLedger = false
 
   public init() {}
 
@@ -44,8 +41,7 @@ public struct RetentionPlanner: Sendable {
   /// the ledger is open must later be read to be measured, and a new event type shows no events
   /// until it has been counted.
   public static func isUrgent(_ machine: StateMachine) -> Bool {
-    (!machine.ledger.isOpen || !machine.eventLedger.waiting.isEmpty)
-      && machine.version.follows(.retentionLedger) && machine.heldSince == nil
+    (!machine.ledger.isOpen || !machine.eventLedger.waiting.isEmpty) && machine.heldSince == nil
   }
 
   /// Begins a step. The caller passes the query's response to `end`. Returns nil while the cluster
@@ -54,8 +50,6 @@ public struct RetentionPlanner: Sendable {
   /// - Parameter now: the time that ages are measured against.
   public mutating func begin(_ machine: StateMachine, now: Instant) -> QueryStep? {
     guard machine.heldSince == nil else { return nil }
-    usesLedger = machine.version.follows(.retentionLedger)
-    guard usesLedger else { return machine.retention(from: scanStart, at: now) }
     var step = RetentionStep(
       command: CleanCommand(revision: machine.ledger.revision, settings: machine.settings.number),
       budget: budget(machine.ledger.traffic))
@@ -88,14 +82,6 @@ public struct RetentionPlanner: Sendable {
   /// Ends a step, and returns the command to propose, if any. The next step may begin once that
   /// command has been applied.
   public mutating func end(_ answer: Bytes) -> (command: Command?, pace: Pace) {
-    guard usesLedger else {
-      let command = RetainCommand(answer[...]) ?? RetainCommand()
-      scanStart = command.next
-      return (
-        command.isEmpty ? nil : Command(CommandHeader(.retain), body: answer),
-        command.next != .none || !command.isEmpty ? .behind : .idle
-      )
-    }
     let result = RetentionStep.Result(answer)
     let command = result.body.isEmpty ? nil : Command(CommandHeader(.clean), body: result.body)
     lastVersion = result.lastVersion

@@ -18,7 +18,7 @@ extension StateMachine {
     // The last attempt has no separate record, unless the execution ended while it was waiting for
     // another attempt.
     var parts: LedgerEntry.Parts = live.attempt > min(1, ended.last.number) ? .attempts : []
-    if version.follows(.jointLogs), ended.flow != nil {
+    if ended.flow != nil {
       // The index of a flow's joint log is stored with the parent's log.
       parts.insert(.logChunks)
     } else if footprint.logChunks > 0 {
@@ -26,7 +26,7 @@ extension StateMachine {
       parts.insert(isOne ? .oneLogChunk : .logChunks)
     }
     let entry = LedgerEntry(live.id, ended, footprint, parts: parts)
-    guard version.follows(.partsAreKeptWithRun), let run = run(ofPart: live),
+    guard version.follows(settled: .partsAreKeptWithRun), let run = run(ofPart: live),
       flows[run]?.progress.isDeleted == false
     else { return ledger.add(entry, job: ended.job, &output) }
     ledger.add(part: entry, of: run, &output)
@@ -34,7 +34,7 @@ extension StateMachine {
   }
 
   mutating func clean(_ command: CleanCommand, _ output: inout ApplyOutput) -> CommandOutcome {
-    guard version.follows(.retentionLedger), heldSince == nil, command.revision == ledger.revision,
+    guard heldSince == nil, command.revision == ledger.revision,
       command.settings == settings.number, ledger.isOpen || command.opens
     else { return .success([]) }
     ledger.advanceRevision()
@@ -70,7 +70,7 @@ extension StateMachine {
   private mutating func remove(_ removal: CleanCommand.Removal, _ output: inout ApplyOutput) {
     // Skip the removal if the job has changed, so that a step in progress cannot delete executions
     // whose retention was just extended.
-    let isOfParts = version.follows(.partsAreKeptWithRun) && removal.run != .none
+    let isOfParts = removal.run != .none
     guard
       isOfParts
         || ledger.contains(removal.series)
@@ -87,9 +87,7 @@ extension StateMachine {
         output.delete(entry.key(job: removal.run))
       } else {
         ledger.remove(entry, job: job, &output)
-        if version.follows(.partsAreKeptWithRun), entry.parts.contains(.flow) {
-          ledger.note(.runRemoved(id, job: job), &output)
-        }
+        if entry.parts.contains(.flow) { ledger.note(.runRemoved(id, job: job), &output) }
       }
       output.delete(.finished, id)
       output.delete(.creation, job.rawValue, id)

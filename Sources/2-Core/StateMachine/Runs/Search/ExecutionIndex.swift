@@ -6,7 +6,7 @@ import Units
 /// An execution gets its index keys once, when it ends: one for its state, one for its host, and
 /// one for each indexed label. The keys of `NewExecutionRecord` serve as the index by job.
 struct ExecutionIndex: Sendable {
-  /// The id at which machine version 6, and with it indexing, took effect.
+  /// The id at which indexing took effect.
   var since = RecordID.none
   /// The newest execution that was created with a label whose key was not indexed.
   private(set) var newestUnindexed = RecordID.none

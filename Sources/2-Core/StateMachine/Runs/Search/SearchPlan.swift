@@ -26,7 +26,7 @@ struct SearchPlan: Sendable {
   /// The job names of which the filter requires one, each with the id of the job that currently has
   /// the name.
   var names: [(name: String, job: RecordID?)] = []
-  /// The id at which machine version 6, and with it indexing, took effect.
+  /// The id at which indexing took effect.
   var indexedSince = RecordID.none
 
   /// Reads the records that the choice of indexes depends on, and then runs the search.
@@ -114,7 +114,7 @@ extension StateMachine {
     }
     var plan = SearchPlan(filter: filter, ids: ids, isDescending: isDescending, time: time)
     plan.rewinds = clock.rewinds
-    plan.indexedSince = version.follows(.executionIndex) ? searchIndex.since : RecordID(.max)
+    plan.indexedSince = searchIndex.since
     guard let created = filter.created, !ids.isEmpty else { return plan }
     var live = LiveSearch(ids: ids, created: created, isDescending: isDescending)
     var choices = [SearchPlan.Choice(indexes: [.ended], size: .max)]

@@ -1,6 +1,6 @@
 import Units
 
-/// What each job remembers of the reports about its runs, from machine version 12 on.
+/// What each job remembers of the reports about its runs.
 struct ReportTable: Sendable {
   struct Record: Hashable, Sendable {
     /// The hashes of the latest runs whose end was reported, to recognize a repeated report.

@@ -2,15 +2,21 @@ import Messages
 import Units
 
 extension Job {
+  /// The fields that came with editions.
+  private static let newerFields: Set = [
+    "expect_reboot", "watched", "order_group", "timeouts.max_overrun", "approval.approvers",
+    "approval.not_editor", "event", "filter", "coalesce", "reenter", "include_parts", "edition",
+    "stop_on_error", "may_move", "inherit_values", "strict_outputs", "repeat_on_change",
+    "ssh_hosts", "await_work", "exact_integers", "interruption_uses_retry", "cleanup_scope",
+  ]
+
   /// Completes a definition that replaces `stored`. One that omits the edition may come from a client
   /// that predates editions, so it keeps the fields that such a client cannot see.
   func keepingNewerFields(of stored: @autoclosure () -> Job, at version: UInt32) -> Job {
-    guard version.follows(.editions), !version.follows(.oneSetOfDefaults), edition == nil else {
-      return self
-    }
+    guard !version.follows(.oneSetOfDefaults), edition == nil else { return self }
     var (job, stored, unset) = (self, stored(), Job())
     for field in FieldTable.job.leaves
-    where field.since.rawValue.follows(.editions) && field.isSame(self, unset) {
+    where Job.newerFields.contains(field.path) && field.isSame(self, unset) {
       field.copy(stored, &job)
     }
     if approval == nil { job.approval = nil }

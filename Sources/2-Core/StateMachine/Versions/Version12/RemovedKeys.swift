@@ -4,18 +4,16 @@ import Units
 /// The keys of a job that machine version 12 accepts, and that later versions reject.
 extension FieldTable<Job> {
   static let removedFlowKeys: [JobField] = [
-    row("inherit_values", \.inheritValues, "inheritValues", .optional(.flag), since: .v12),
-    row("strict_outputs", \.strictOutputs, "strictOutputs", .optional(.flag), since: .v12),
-    row("repeat_on_change", \.repeatOnChange, "repeatOnChange", .optional(.flag), since: .v12),
+    row("inherit_values", \.inheritValues, "inheritValues", .optional(.flag)),
+    row("strict_outputs", \.strictOutputs, "strictOutputs", .optional(.flag)),
+    row("repeat_on_change", \.repeatOnChange, "repeatOnChange", .optional(.flag)),
   ].map(\.removed)
 
   static let otherRemovedKeys: [JobField] = [
-    row("exact_integers", \.exactIntegers, "exactIntegers", .optional(.flag), since: .v12),
+    row("exact_integers", \.exactIntegers, "exactIntegers", .optional(.flag)),
     row(
-      "interruption_uses_retry", \.interruptionUsesRetry, "interruptionUsesRetry", .optional(.flag),
-      since: .v12),
-    row("cleanup_scope", \.cleanupScope, "cleanupScope", .choice, since: .v12) {
-      scope, field throws(Refusal) in
+      "interruption_uses_retry", \.interruptionUsesRetry, "interruptionUsesRetry", .optional(.flag)),
+    row("cleanup_scope", \.cleanupScope, "cleanupScope", .choice) { scope, field throws(Refusal) in
       if case .unrecognized(let number) = scope { throw .unknownValue(field, value: number) }
     },
   ].map(\.removed)

@@ -25,7 +25,7 @@ extension JobHealth {
     .linkingCommands(in: nextStep) { label(of: $0, job, context) }
   }
 
-  /// Details from the failed execution, shown with the message. Failures before 0.4.0 have no `cause`.
+  /// Details from the failed execution, shown with the message. A stored failure may have no `cause`.
   func details(of execution: Execution?) -> HTML {
     guard state == .failing, var execution else { return "" }
     if !cause.isEmpty { execution.error = "" }

@@ -1,4 +1,4 @@
-import APISchema
+import MessageSchema
 import Messages
 
 /// Orders the fields of a job's form by relevance, and adds suggestions from the cluster.

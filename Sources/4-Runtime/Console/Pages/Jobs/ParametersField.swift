@@ -1,5 +1,5 @@
-import APISchema
 import Masking
+import MessageSchema
 import Messages
 import Units
 
