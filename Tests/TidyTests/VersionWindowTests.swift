@@ -59,8 +59,8 @@ import Testing
     }
     let rules = count("SettledRule(since:")
     let uses = count("follows(settled:") + count("SettledRule.")
-    #expect(rules == 90)
-    #expect(uses == 207)
+    #expect(rules == 91)
+    #expect(uses == 209)
   }
 
   @Test func everySettledRuleIsUsed() throws {

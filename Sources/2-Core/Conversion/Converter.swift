@@ -37,7 +37,7 @@ public struct Converter {
     machine.apply(index: index, term: term, batch: batch, into: &output) { machine, item, output in
       // Apply used to decide who is notified. Today the leader does, and it has not run yet.
       if isEarlier, output.outcomes.count == first,
-        let decisions = machine.decideAlerts(cluster: cluster, readingLogWith: { _ in nil })
+        let decisions = machine.decideAlertsWithoutOutput(cluster: cluster)
       {
         _ = machine.run(CommandBatchReader.Item(decisions), &output)
       }

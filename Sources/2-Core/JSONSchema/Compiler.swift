@@ -13,7 +13,6 @@ struct Compiler {
   private var patterns: [Bytes: Pattern] = [:]
   private var patternStates = 0
   private var dialect = Dialect.current
-  private(set) var firstNewFeature: SchemaError?
   private(set) var dialectConflict: SchemaError?
   private(set) var misplacedMark: SchemaError?
 
@@ -112,10 +111,7 @@ struct Compiler {
   private mutating func readRule(
     _ value: JSON, _ site: Site, in parent: JSON, into own: inout Rules
   ) throws(SchemaError) -> Bool {
-    if try readDraft7(value, site, in: parent, into: &own) {
-      noteNewFeature("this form of \(site.keyword)", site)
-      return true
-    }
+    if try readDraft7(value, site, in: parent, into: &own) { return true }
     if try readSubschemas(value, site, into: &own) { return true }
     return try readAssertion(value, site, into: &own)
   }
@@ -151,10 +147,6 @@ struct Compiler {
     default: return false
     }
     return true
-  }
-
-  private mutating func noteNewFeature(_ what: @autoclosure () -> String, _ site: Site) {
-    if firstNewFeature == nil { firstNewFeature = error(site, what()) }
   }
 
   /// Reads a keyword that contains subschemas. Returns false for any other keyword.
@@ -264,7 +256,6 @@ struct Compiler {
       if let remedy = UnknownKeyword.remedy(for: keyword, value) {
         throw error(site, "unsupported keyword '\(keyword.shortened())': \(remedy)")
       }
-      noteNewFeature("an annotation that does not begin with 'x-'", site)
     }
   }
 
@@ -357,9 +348,6 @@ struct Compiler {
     if let known = patterns[Bytes(source.utf8)] { return known }
     do throws(PatternError) {
       let pattern = try Pattern(source, maxStates: Pattern.maxStates - patternStates)
-      if pattern.usesNewSyntax {
-        noteNewFeature("a pattern with a lookaround or with this property name in \\p{…}", site)
-      }
       patternStates += pattern.size
       patterns[Bytes(source.utf8)] = pattern
       return pattern

@@ -7,9 +7,6 @@ public import Units
 public struct Schema: Sendable {
   /// The rules of all subschemas, with the root schema first.
   let rules: [Rules]
-  /// The first feature of this schema that release 0.2.0 rejects. The error's message names the
-  /// feature.
-  public let firstNewFeature: SchemaError?
   /// The location at which `$schema` calls for a different meaning than the one that is enforced.
   /// Such schemas still compile, because release 0.2.0 stored them.
   public let dialectConflict: SchemaError?
@@ -32,7 +29,6 @@ public struct Schema: Sendable {
   public init(_ json: JSON) throws(SchemaError) {
     var compiler = Compiler()
     rules = try compiler.compile(json)
-    firstNewFeature = compiler.firstNewFeature
     dialectConflict = compiler.dialectConflict
     misplacedMark = compiler.misplacedMark
   }

@@ -8,8 +8,8 @@ public func blocking<Value: Sendable>(
   return try waiter.wait().get()
 }
 
+/// `@unchecked` is safe because the lock of `condition` guards the value.
 private final class Waiter<Value: Sendable>: @unchecked Sendable {
-  // `@unchecked` is safe because the lock of `condition` guards the value.
   private let condition = Condition()
   private var value: Value?
 

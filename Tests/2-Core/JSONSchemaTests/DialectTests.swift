@@ -15,7 +15,6 @@ import Units
   func unknownKeywordIsANote(_ keyword: String) throws {
     let text = #"{"\#(keyword)":{"propertyName":"kind"},"minimum":1}"#
     #expect(try mismatches(text, "1") == [] && mismatches(text, "0") != [])
-    #expect(try schema(text).firstNewFeature?.pointer == "/\(keyword)")
   }
 
   @Test(arguments: [
@@ -34,15 +33,6 @@ import Units
   @Test func memberOutsideOfPropertiesIsRefused() {
     let error = #expect(throws: SchemaError.self) { try schema(#"{"vm":{"type":"string"}}"#) }
     #expect(error?.message.contains("move it into 'properties'") == true)
-  }
-
-  @Test(arguments: [
-    (#"{"x-a":1,"title":"t","pattern":"\\p{L}(?<a>b)","items":true}"#, nil),
-    (#"{"items":[true]}"#, "/items"), (#"{"dependencies":{}}"#, "/dependencies"),
-    (#"{"not":{"pattern":"(?=a)"}}"#, "/not/pattern"), (#"{"pattern":"\\p{Any}"}"#, "/pattern"),
-  ])
-  func whatTheLastReleaseRefusesIsKnown(_ text: String, _ pointer: String?) throws {
-    #expect(try schema(text).firstNewFeature?.pointer == pointer)
   }
 
   @Test(arguments: [

@@ -128,10 +128,9 @@ extension Leader {
 
   /// Tries each message that is due. All tries fail if there is an error.
   mutating func notify(only: String? = nil, error: String? = nil, isRejected: Bool = false) {
+    let outputs = machine.failuresToCompare.map { ($0.jobId, FailureOutput(of: $0, log: [])) }
     // The second command is void.
-    if let command = machine.decideAlerts(
-      cluster: "c1", readingLogWith: { _ in ListLogsResponse() })
-    {
+    if let command = machine.decideAlerts(cluster: "c1", outputs: Dictionary(outputs) { $1 }) {
       apply([command, command])
     }
     for recipient in machine.dueRecipients(at: clock) where only ?? recipient == recipient {

@@ -80,7 +80,8 @@ struct Trace: Sendable {
         let own = machine.jobs[version: job.current].definition
         return
           "\(job.name) \(job.number) \(job.deletion) \(job.owner) \(own.isEnabled) \(own.queue) "
-          + "\(own.handler) \(own.bundle) \(own.attempts) \(own.timeout) \(own.backoff) \(own.concurrency)"
+          + "\(own.handler) \(own.bundle) \(own.attempts) \(own.timeout) "
+          + "\(own.backoff) \(own.concurrency)"
       }
     case .schedule:
       machine.schedules.index(of: id).map { machine.schedules[$0] }.map {

@@ -17,8 +17,6 @@ struct Pattern: Sendable {
   }
 
   let source: String
-  /// Whether the pattern uses syntax that release 0.2.0 rejects.
-  let usesNewSyntax: Bool
   /// The main automaton begins at state 0.
   private var states: [State] = []
   private var lookarounds: [(start: Int32, isAhead: Bool)] = []
@@ -35,7 +33,6 @@ struct Pattern: Sendable {
     let tree = try parser.parse()
     self.source = source
     sets = parser.sets
-    usesNewSyntax = parser.usesNewSyntax
     try append(tree, maxStates)
     states.append(.match)
     for (body, isAhead) in parser.lookarounds {

@@ -38,8 +38,6 @@ struct PatternParser {
   private(set) var sets: [ScalarSet] = []
   /// The lookarounds of the pattern. Each one comes after the lookarounds nested in it.
   private(set) var lookarounds: [(body: PatternNode, isAhead: Bool)] = []
-  /// Whether the pattern uses syntax that release 0.2.0 rejects.
-  private(set) var usesNewSyntax = false
 
   static let maxDepth = 32
 
@@ -149,7 +147,6 @@ struct PatternParser {
   {
     let body = try groupBody()
     lookarounds.append((body, isAhead))
-    usesNewSyntax = true
     return .lookaround(lookarounds.count - 1, isNegated: isNegated)
   }
 
@@ -236,7 +233,6 @@ struct PatternParser {
       throw fault(
         "\\p needs the short name of a Unicode general category, such as \\p{L} or \\p{Lu}")
     }
-    if category == nil { usesNewSyntax = true }
     return set
   }
 

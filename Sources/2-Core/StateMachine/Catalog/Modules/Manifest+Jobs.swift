@@ -77,7 +77,7 @@ extension Manifest {
     guard !version.follows(settled: .completeJobMessages) else {
       return JobDefinition(job, at: version)
     }
-    // A manifest's jobs always had the default backoff, but their messages lacked the zone and the limits.
+    // A manifest's jobs always had the default backoff, but their messages had no zone and no limits.
     var definition = JobDefinition(job, at: SettledRule.completeJobMessages.since)
     var stored = JobValidation.stored(job)
     stored.resources = nil

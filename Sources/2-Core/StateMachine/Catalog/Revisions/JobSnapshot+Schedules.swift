@@ -76,7 +76,9 @@ extension StateMachine {
   func fullSnapshot(ofJob slot: Int32) -> JobSnapshot {
     var full = snapshot(ofJob: slot)
     let ids = jobs[job: slot].schedules
-    guard ids.count <= JobSnapshot.maxSchedules else { return full }
+    guard version.follows(settled: .jobUnits), ids.count <= JobSnapshot.maxSchedules else {
+      return full
+    }
     let all = ids.compactMap { schedule($0) }
     let bytes = all.reduce(0) { $0 + $1.payload.count + $1.resource.count }
     if bytes <= JobSnapshot.maxScheduleBytes { full.schedules = all.map { $0.replacing($0) } }

@@ -26,19 +26,13 @@ extension StateMachine {
     return planner.command
   }
 
-  /// For callers that can read a log without waiting.
-  package func decideAlerts(
-    cluster: String, readingLogWith read: (ListLogsRequest) -> ListLogsResponse?
-  )
-    -> Command?
-  {
-    let outputs = failuresToCompare.map { failure in
-      (
-        failure.jobId,
-        FailureOutput(of: failure, log: [read(failure.logRequest) ?? ListLogsResponse()])
-      )
+  /// For a conversion, which cannot read logs. The next failure's output is then the first to be compared.
+  package func decideAlertsWithoutOutput(cluster: String) -> Command? {
+    var planner = AlertPlanner(self, cluster: cluster)
+    for id in nextUndecided where planner.decisions.notifications.count < 500 {
+      planner.decide(about: id, nil)
     }
-    return decideAlerts(cluster: cluster, outputs: Dictionary(outputs) { first, _ in first })
+    return planner.command
   }
 
   /// The sources that have waited longest.

@@ -8,6 +8,7 @@ extension StateMachine {
   /// the attempts of one execution must not have different keys.
   @inline(never)
   func runKey(ofSchedule index: Int, due: Instant) -> Hash128? {
+    guard version.follows(settled: .runKeys) else { return nil }
     let launcher = LauncherName.feature(of: "")
     for session in sessions.sessions.indices {
       let features = sessions[session].capabilities.features

@@ -2,8 +2,8 @@
 /// To understand or change today's behavior, read `version.follows(settled:)` as `true`.
 ///
 /// It is false only while `Converter` replays the log of a release that lacked the rule. These rules
-/// decide which commands are accepted, which IDs and event offsets they take, or which work may start, and
-/// the converter cannot reproduce that from outside. Without them, it would lose acknowledged writes.
+/// decide which commands are accepted, which IDs and event offsets they take, or which work may start,
+/// and the converter cannot reproduce that from outside. Without them, it would lose acknowledged writes.
 struct SettledRule: Sendable {
   let since: UInt32
 
@@ -151,6 +151,8 @@ struct SettledRule: Sendable {
   static let rightsFollowWork = SettledRule(since: 11)
   /// An omitted job with an approval rule is never deleted to make space, which would free its name.
   static let omittedApprovalsAreKept = SettledRule(since: 11)
+  /// A scheduled run and its parts store idempotency keys that survive a restore.
+  static let runKeys = SettledRule(since: 11)
   /// A new run owns its host, its limits and its outcome. See `FlowRules`.
   static let wholeRuns = SettledRule(since: 11)
   /// A requeue plans and fixes its flow at once, and respects its schedule's overlap policy.
