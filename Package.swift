@@ -165,16 +165,26 @@ add(
     module("Cron", ["Units"]),
     module("JSONSchema", ["Units", "Messages"]),
     module("Masking", ["JSONSchema", "Messages", "Units"]),
+    module("Definitions", ["Units", "Messages"]),
     module(
-      "StateMachine", ["Units", "Messages", deque, heap, ordered], exclude: ["DESIGN.md"],
+      "StateMachine", ["Definitions", "Units", "Messages", deque, heap, ordered],
+      exclude: ["DESIGN.md"], settings: yieldsLargeStructs),
+    module(
+      "Queries", ["StateMachine", "Definitions", "Units", "Messages"], settings: yieldsLargeStructs),
+    module(
+      "Leader", ["Queries", "StateMachine", "Definitions", "Units", "Messages", deque, heap],
       settings: yieldsLargeStructs),
-    module("Conversion", ["StateMachine", "Messages", "Units"]),
-    module("Scheduler", ["StateMachine", "Cron", "Units", "Messages", heap]),
+    module("Conversion", ["Definitions", "Leader", "StateMachine", "Messages", "Units"]),
+    module(
+      "Scheduler", ["Definitions", "Leader", "StateMachine", "Cron", "Units", "Messages", heap]),
     module(
       "Replica",
-      ["Raft", "StateMachine", "Scheduler", "Journal", "Units", "Messages", deque, heap, ordered],
+      [
+        "Raft", "Definitions", "Leader", "Queries", "StateMachine", "Scheduler", "Journal", "Units",
+        "Messages", deque, heap, ordered,
+      ],
       exclude: ["DESIGN.md"]),
-    module("JobImport", ["StateMachine", "Cron", "Masking", "Messages", "Units"]),
+    module("JobImport", ["Definitions", "StateMachine", "Cron", "Masking", "Messages", "Units"]),
   ])
 
 // Disk, network and processes.
@@ -221,7 +231,8 @@ add(
     module(
       "Node",
       [
-        "Files", "CLinux", "Replica", "Raft", "StateMachine", "Journal", "Storage", "GRPC",
+        "Files", "CLinux", "Replica", "Raft", "Definitions", "Leader", "Queries", "StateMachine",
+        "Journal", "Storage", "GRPC",
         "MessageSchema", "Certificates",
         "Telemetry", "Messages", "Cron", "Recovery", "SystemClock", "Sealing", "Units", logging,
         metrics, deque,
@@ -231,14 +242,15 @@ add(
       "Recovery",
       [
         "Certificates", "Conversion", "Sealing", "Storage", "Journal", "Replica", "Raft",
-        "StateMachine",
+        "Queries", "StateMachine",
         "Messages",
         "Units",
       ]),
     module(
       "Services",
       [
-        "Node", "StateMachine", "Scheduler", "Cron", "JSONSchema", "Archives", "GRPC", "Masking",
+        "Node", "Definitions", "Leader", "Queries", "StateMachine", "Scheduler", "Cron",
+        "JSONSchema", "Archives", "GRPC", "Masking",
         "Messages", "MessageSchema",
         "Certificates", "Functions", "Telemetry", "Notifications", "OpenID", "Sealing", "Units",
         "YAML",
@@ -292,7 +304,8 @@ add(
       [
         "MessageSchema", "Certificates", "Control", "Cron", "Files", "Functions", "JSONSchema",
         "JobImport", "Messages",
-        "Client", "GRPC", "Recovery", "Sandbox", "Sealing", "StateMachine", "Units", "Worker",
+        "Client", "GRPC", "Recovery", "Sandbox", "Sealing", "Definitions", "Queries",
+        "StateMachine", "Units", "Worker",
         arguments,
       ] + nio),
     program(
@@ -322,7 +335,8 @@ add(
     module(
       "Simulator",
       [
-        "Replica", "Raft", "StateMachine", "Scheduler", "Journal", "Cron", "Checkers", "Workload",
+        "Replica", "Raft", "Definitions", "Leader", "Queries", "StateMachine", "Scheduler",
+        "Journal", "Cron", "Checkers", "Workload",
         "Conversion", "Messages", "Units",
       ]),
     module("RaftScripts", ["Raft", "Messages", "Units"]),
@@ -340,7 +354,8 @@ add(
       "bench",
       [
         "Files", "CLinux", "FaultLab", "Client", "GRPC", "Certificates", "Masking", "Messages",
-        "Raft", "Carillon", "StateMachine", "SystemClock", "Units", "Worker", arguments, logging,
+        "Raft", "Carillon", "Leader", "Queries", "StateMachine", "SystemClock", "Units", "Worker",
+        arguments, logging,
         .product(name: "Histogram", package: "hdrhistogram-swift"),
       ] + nio),
     program("failover", ["FaultLab", "Units", arguments]),
@@ -375,23 +390,37 @@ add(
     tests(
       "StateMachineTests",
       [
-        "TestKit", "Conversion", "StateMachine", "Scheduler", "ReleasedLog", "MessageSchema",
+        "TestKit", "Conversion", "Definitions", "Leader", "Queries", "StateMachine", "Scheduler",
+        "ReleasedLog", "MessageSchema",
         "Messages", "Units",
       ]),
     tests(
       "ReleasedLogTests",
-      ["TestKit", "Conversion", "StateMachine", "ReleasedLog", "Messages", "Units"],
+      [
+        "TestKit", "Conversion", "Definitions", "Queries", "StateMachine", "ReleasedLog",
+        "Messages", "Units",
+      ],
       exclude: ["Released"]),
-    module("ReleasedLog", ["Conversion", "StateMachine", "Messages", "Units"]),
+    module(
+      "ReleasedLog", ["Conversion", "Definitions", "Queries", "StateMachine", "Messages", "Units"]),
     program(
       "record-log",
       [
-        "ReleasedLog", "StateMachine", "Storage", "Journal", "Raft", "Messages", "Units",
+        "ReleasedLog", "Definitions", "Leader", "Queries", "StateMachine", "Storage", "Journal",
+        "Raft", "Messages", "Units",
       ], folder: "RecordLog"),
-    tests("SchedulerTests", ["TestKit", "Scheduler", "StateMachine", "Cron", "Messages", "Units"]),
+    tests(
+      "SchedulerTests",
+      [
+        "TestKit", "Scheduler", "Definitions", "Leader", "Queries", "StateMachine", "Cron",
+        "Messages", "Units",
+      ]),
     tests(
       "ReplicaTests",
-      ["TestKit", "Replica", "Simulator", "Checkers", "Raft", "StateMachine", "Messages", "Units"]),
+      [
+        "TestKit", "Replica", "Simulator", "Checkers", "Raft", "Definitions", "Leader", "Queries",
+        "StateMachine", "Messages", "Units",
+      ]),
   ])
 
 add(
@@ -431,7 +460,9 @@ add(
       ]
         + signing),
     tests("ArchivesTests", ["TestKit", "Archives", "Units"]),
-    tests("YAMLTests", ["TestKit", "YAML", "StateMachine", "Messages", "Units"]),
+    tests(
+      "YAMLTests",
+      ["TestKit", "YAML", "Definitions", "Queries", "StateMachine", "Messages", "Units"]),
     tests("SandboxTests", ["TestKit", "CLinux", "Sandbox", "SandboxHost", "Units"]),
     program("SandboxHost", ["Sandbox"]),
   ])
@@ -445,12 +476,14 @@ add(
     program(
       "flips",
       [
-        "Node", "Raft", "Storage", "Journal", "StateMachine", "Messages", "GRPC", "Units", logging,
+        "Node", "Raft", "Storage", "Journal", "Queries", "StateMachine", "Messages", "GRPC",
+        "Units", logging,
       ] + nio, folder: "Flips"),
     tests(
       "NodeTests",
       [
-        "TestKit", "Node", "Replica", "Raft", "StateMachine", "Journal", "Storage", "GRPC",
+        "TestKit", "Node", "Replica", "Raft", "Definitions", "Leader", "Queries", "StateMachine",
+        "Journal", "Storage", "GRPC",
         "Certificates", "Telemetry", "Messages", "Units", logging, metrics,
         "NetworkTestKit", "NodeTestKit",
         .product(name: "NIOEmbedded", package: "swift-nio"),
@@ -459,7 +492,8 @@ add(
       "ServicesTests",
       [
         "TestKit", "Services", "Node", "Replica", "Raft", "GRPC", "Certificates", "Messages",
-        "StateMachine", "Cron", "Telemetry", "SystemClock", "Notifications", "Sealing", "Units",
+        "Definitions", "Leader", "Queries", "StateMachine", "Cron", "Telemetry", "SystemClock",
+        "Notifications", "Sealing", "Units",
         logging,
         metrics,
         "NetworkTestKit", "NodeTestKit",
@@ -467,7 +501,8 @@ add(
     tests(
       "RecoveryTests",
       [
-        "TestKit", "Recovery", "Services", "Node", "Replica", "Raft", "StateMachine", "Journal",
+        "TestKit", "Recovery", "Services", "Node", "Replica", "Raft", "Definitions", "Queries",
+        "StateMachine", "Journal",
         "Storage", "Client", "GRPC", "Messages", "Units", logging,
         "NetworkTestKit", "NodeTestKit",
       ] + nio),
@@ -500,7 +535,7 @@ add(
       [
         "TestKit", "Control", "ControlMain", "Console", "Client", "GRPC", "Certificates",
         "Messages", "Units",
-        "MessageSchema", "StateMachine", "YAML", arguments,
+        "MessageSchema", "Definitions", "Queries", "StateMachine", "YAML", arguments,
       ]),
     tests(
       "ProcessTests",
@@ -517,13 +552,15 @@ add(
     tests(
       "SimulatorTests",
       [
-        "TestKit", "HistoryReader", "Simulator", "Checkers", "Replica", "Raft", "StateMachine",
+        "TestKit", "HistoryReader", "Simulator", "Checkers", "Replica", "Raft", "Definitions",
+        "Leader", "Queries", "StateMachine",
         "Journal", "Units",
       ]),
     program(
       "fuzz",
       [
-        "Cron", "GRPC", "JobImport", "Journal", "JSONSchema", "StateMachine", "Messages", "Units",
+        "Cron", "GRPC", "JobImport", "Journal", "JSONSchema", "Definitions", "Leader", "Queries",
+        "StateMachine", "Messages", "Units",
         "YAML",
         .product(name: "NIOEmbedded", package: "swift-nio"),
       ] + nio, folder: "Fuzz"),

@@ -38,6 +38,13 @@ import Testing
     #expect(!reached.contains("StateMachine"))
   }
 
+  /// Otherwise a correction of a view or a planner could change the results of old logs.
+  @Test func applyReachesNeitherViewsNorPlannersNorTheConverter() {
+    #expect(
+      targets(neededBy: "StateMachine").isDisjoint(with: ["Queries", "Leader", "Conversion"]))
+    #expect(!targets(neededBy: "Definitions").contains("StateMachine"))
+  }
+
   /// SwiftPM compiles targets in reverse order of their names, and this chain takes the longest.
   @Test func stateMachineDoesNotWaitForBoringSSL() {
     #expect(targets(neededBy: "StateMachine").filter { $0 < "CNIOBoringSSL" } == [])
@@ -55,7 +62,7 @@ import Testing
     func names(after prefix: String, in text: String) -> [String] {
       text.components(after: prefix).map { String($0.prefix { $0.isLetter || $0.isNumber }) }
     }
-    let rules = try Tree.read("Sources/2-Core/StateMachine/Versions/VersionRule.swift")
+    let rules = try Tree.read("Sources/2-Core/Definitions/Versions/VersionRule.swift")
     let used = Tree.files.filter { !$0.isTest && $0.text.has("follows(.") }.flatMap {
       names(after: "follows(.", in: $0.text)
     }

@@ -11,7 +11,8 @@ struct ImportTable {
   /// Targets that may import nothing in `forbiddenInPure`: they use no clock, no disk and no
   /// locale.
   static let pure: Set<String> = [
-    "Units", "Messages", "Raft", "Journal", "Cron", "StateMachine", "Scheduler", "Replica",
+    "Units", "Messages", "Raft", "Journal", "Cron", "Definitions", "StateMachine", "Queries",
+    "Leader", "Conversion", "Scheduler", "Replica",
     "Checkers", "Workload", "Simulator", "JobImport",
   ]
   static let forbiddenInPure: Set<String> = [

@@ -9,7 +9,8 @@ struct Rules {
   static let unfinished = ["TODO", "FIXME", "XXX", "HACK"]
   /// Targets whose results reach the replicated state: no clock, no random ID, no floating point.
   static let replicated: Set<String> = [
-    "Units", "Messages", "Raft", "Journal", "Cron", "StateMachine", "Scheduler", "Replica",
+    "Units", "Messages", "Raft", "Journal", "Cron", "Definitions", "StateMachine", "Queries",
+    "Leader", "Conversion", "Scheduler", "Replica",
   ]
   static let indeterminate = ["Date(", "UUID(", "Float", "Double", "SystemRandomNumberGenerator"]
   static let versionComparisons = [">= .v", "< .v", ">= MachineVersion.v", "< MachineVersion.v"]

@@ -4,11 +4,11 @@ import Testing
 /// A build applies only its own machine version and the previous one, so the code that serves older
 /// versions must not grow.
 @Suite struct VersionWindowTests {
-  private static let folder = "Sources/2-Core/StateMachine/Versions"
+  private static let folder = "Sources/2-Core/Definitions/Versions"
   private let sources = Tree.files.filter { !$0.isTest }
 
   static func newestVersion() throws -> Int {
-    let line = /public static let newestVersion = MachineVersion\.v(\d+)\.rawValue/
+    let line = /public static let newest = v(\d+)/
     let text = try Tree.read("\(folder)/MachineVersion.swift")
     return try #require(text.firstMatch(of: line).flatMap { Int($0.1) })
   }
@@ -70,7 +70,7 @@ import Testing
     let used = ["follows(settled: .", "SettledRule.", "begins(."].flatMap { prefix in
       sources.filter { $0.text.has(prefix) }.flatMap { names(after: prefix, in: $0.text) }
     }
-    let rules = try Tree.read("\(Self.folder)/Settled/SettledRule.swift")
+    let rules = try Tree.read("\(Self.folder)/SettledRule.swift")
     let unused = Set(names(after: "static let ", in: rules)).subtracting(used)
     #expect(!used.isEmpty && unused.isEmpty, "\(unused.sorted())")
   }

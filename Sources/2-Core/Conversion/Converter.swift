@@ -1,3 +1,5 @@
+import Definitions
+import Leader
 import Messages
 public import StateMachine
 public import Units
@@ -12,15 +14,12 @@ public import Units
 /// Entries of a version that this build applies are applied as usual.
 public struct Converter {
   public var machine: StateMachine
-  private let cluster: String
   private var hasBegun = false
   private var check: LeaseCheck
 
-  /// - Parameter cluster: the cluster's ID, for the notifications that the replay queues.
-  public init(_ machine: consuming StateMachine, cluster: String) {
+  public init(_ machine: consuming StateMachine) {
     check = LeaseCheck(after: machine.index)
     self.machine = machine
-    self.cluster = cluster
   }
 
   /// Applies the next entry.
@@ -32,12 +31,12 @@ public struct Converter {
     if !hasBegun, machine.version < StateMachine.oldestVersion { machine.beginConversion(&output) }
     hasBegun = true
     guard let batch else { return machine.advance(index: index, term: term) }
-    let (isEarlier, cluster) = (machine.version < StateMachine.oldestVersion, cluster)
+    let isEarlier = machine.version < StateMachine.oldestVersion
     let first = output.outcomes.count
     machine.apply(index: index, term: term, batch: batch, into: &output) { machine, item, output in
       // Apply used to decide who is notified. Today the leader does, and it has not run yet.
       if isEarlier, output.outcomes.count == first,
-        let decisions = machine.decideAlertsWithoutOutput(cluster: cluster)
+        let decisions = machine.decideEarlierAlerts()
       {
         _ = machine.run(CommandBatchReader.Item(decisions), &output)
       }

@@ -1,3 +1,4 @@
+import Definitions
 import Masking
 public import Messages
 import StateMachine

@@ -1,3 +1,4 @@
+import Definitions
 public import Messages
 import StateMachine
 import Units

@@ -1,4 +1,5 @@
 import DequeModule
+import Queries
 public import Raft
 import Scheduler
 public import StateMachine

@@ -1,4 +1,6 @@
-package import StateMachine
+package import Definitions
+import Queries
+import StateMachine
 package import Units
 
 /// Holds a replica in a class, so that reading it copies nothing.

@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 public import Units
 
@@ -15,7 +16,7 @@ public struct StateMachine: Sendable {
   public internal(set) var index = LogIndex.zero
   public internal(set) var term = Term.zero
   /// The timestamp of the last applied batch. Only `confirmTime` sets it back.
-  public internal(set) var time = Instant.epoch
+  public package(set) var time = Instant.epoch
   /// A hash chain over all applied entries. It covers each entry's index, term and commands, and
   /// the changes that they made, in order.
   public internal(set) var digest = Hash128.zero
@@ -29,56 +30,56 @@ public struct StateMachine: Sendable {
 
   // MARK: State that decisions depend on
 
-  var executions = ExecutionTable()
-  var jobs = JobTable()
-  var queues = QueueTable()
-  var schedules = ScheduleTable()
-  var freezes = FreezeTable()
-  var calendars = ResourceTable<CalendarState>()
+  package internal(set) var executions = ExecutionTable()
+  package internal(set) var jobs = JobTable()
+  package internal(set) var queues = QueueTable()
+  package internal(set) var schedules = ScheduleTable()
+  package internal(set) var freezes = FreezeTable()
+  package internal(set) var calendars = ResourceTable<CalendarState>()
   var windows = WindowTable()
   public internal(set) var restore = RestoreRecord()
-  var logArchive = LogArchive()
-  var clock = ClockRecord()
-  var flows = FlowTable()
-  var gates = GateTable()
-  var sessions = SessionTable()
-  var hosts = HostTable()
-  var modules = ModuleTable()
-  var events = EventState()
-  var eventTypes = EventTypeTable()
-  var delayedEvents = DelayedEvents()
+  package internal(set) var logArchive = LogArchive()
+  package internal(set) var clock = ClockRecord()
+  package internal(set) var flows = FlowTable()
+  package internal(set) var gates = GateTable()
+  package internal(set) var sessions = SessionTable()
+  package internal(set) var hosts = HostTable()
+  package internal(set) var modules = ModuleTable()
+  package internal(set) var events = EventState()
+  package internal(set) var eventTypes = EventTypeTable()
+  package internal(set) var delayedEvents = DelayedEvents()
   var coalesced = CoalescedEvents()
   var hookCalls = HookCalls()
-  var reports = ReportTable()
-  var consumers = ConsumerTable()
-  var secrets = SecretTable()
-  var pools = ResourceTable<PoolState>()
-  var notificationState = NotificationState()
-  var idempotency = IdempotencyWindow()
-  var deadLetters = DeadLetterTable()
+  package var reports = ReportTable()
+  package internal(set) var consumers = ConsumerTable()
+  package internal(set) var secrets = SecretTable()
+  package internal(set) var pools = ResourceTable<PoolState>()
+  package internal(set) var notificationState = NotificationState()
+  package internal(set) var idempotency = IdempotencyWindow()
+  package internal(set) var deadLetters = DeadLetterTable()
   var roots = RootTable()
-  var searchIndex = ExecutionIndex()
-  var ledger = Ledger()
-  var eventLedger = EventLedger()
+  package internal(set) var searchIndex = ExecutionIndex()
+  package internal(set) var ledger = Ledger()
+  package internal(set) var eventLedger = EventLedger()
   public internal(set) var operations = OperationTable()
   /// The outcome counts of the whole cluster for the current minute.
-  var outcomes = OutcomeMinute()
+  package internal(set) var outcomes = OutcomeMinute()
   /// Maps the hash of a job and a deduplication key to the live execution that holds the key.
-  var dedup = PartitionedDictionary<Hash128, RecordID>()
+  package internal(set) var dedup = PartitionedDictionary<Hash128, RecordID>()
   /// Maps the same hash to the executions that wait for the key.
-  var successors: [Hash128: SortedDeque<RecordID>] = [:]
+  package internal(set) var successors: [Hash128: SortedDeque<RecordID>] = [:]
   var throttles = ThrottleWindows()
   /// Deleted jobs whose executions still have to be cancelled.
   var jobCancellations: [JobCancellation] = []
   /// Accepted batches that still have executions to create.
-  var batches: [PendingBatch] = []
+  package internal(set) var batches: [PendingBatch] = []
   /// Maps a queue's slot to the number of executions that `batches` still have to create in that
   /// queue.
   var uncreatedByQueue: [Int32: Int] = [:]
   /// Deleted jobs whose schedules still have records.
   var removals: [ScheduleRemoval] = []
   /// The members of the cluster, sorted by node id.
-  var members: [MemberRecord] = []
+  package internal(set) var members: [MemberRecord] = []
   public internal(set) var settings = MachineSettings()
   public internal(set) var zones = ZoneState()
   public internal(set) var access = AccessTable()
@@ -209,7 +210,10 @@ public struct StateMachine: Sendable {
     for row in changes.rows[first...] {
       let key = arena.hash(of: row.key, seed: hash.high)
       if row.action != .delete {
-        let body = arena.hash(of: row.value, seed: hash.low)
+        let isLocal =
+          row.valueSize > 0
+          && StoredAnswer.isLocal(kind: arena[row.start], arena[row.value.lowerBound])
+        let body = isLocal ? hash : arena.hash(of: row.value, seed: hash.low)
         hash = Hash128(high: key.high ^ body.low, low: key.low &+ body.high &* 31)
       } else {
         hash = Hash128(high: key.high, low: ~key.low)
@@ -238,7 +242,7 @@ public struct StateMachine: Sendable {
     }
     // The response is stored under the idempotency key, so every node has to compute it.
     let wanted = output.wantsAnswers
-    output.wantsAnswers = true
+    (output.wantsAnswers, output.hasRendered) = (true, false)
     var outcome = perform(command, &output)
     output.wantsAnswers = wanted
     if case .success(let answer) = outcome, let rules = kind.answerRules {

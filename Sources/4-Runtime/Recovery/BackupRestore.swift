@@ -1,6 +1,7 @@
 internal import Certificates
 internal import Journal
 internal import Messages
+internal import Queries
 internal import Raft
 public import Sealing
 internal import StateMachine
@@ -128,7 +129,7 @@ public struct BackupRestore: Sendable {
       wanted: index)
     let hadOwnCA = !machine.access.nodeKeys.isEmpty
     try continuation.write(
-      StoreReplay(machine, cluster: report.cluster), store,
+      StoreReplay(machine), store,
       RecoveryRecord(
         cause: .restore, from: report.cluster, last: manifest.position, done: clock, note: note,
         member: member, holds: holds), log: staged.logDirectory, logSize)

@@ -350,7 +350,7 @@ extension StoppedNode {
     let copy = try onDisk { () throws(StorageError) in
       try StateStore(directory: staged.stateDirectory)
     }
-    var replay = StoreReplay(machine, cluster: identity.cluster)
+    var replay = StoreReplay(machine)
     try replay.apply(through: last.index, to: copy, progress: progress) {
       first throws(StorageError) in
       try log.read(from: first, through: last.index, maxBytes: 8 << 20)

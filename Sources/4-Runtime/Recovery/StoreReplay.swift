@@ -1,6 +1,7 @@
 internal import Conversion
 internal import Journal
 internal import Messages
+internal import Queries
 internal import Raft
 internal import Replica
 internal import StateMachine
@@ -15,19 +16,17 @@ package struct StoreReplay {
 
   var machine: StateMachine { converter.machine }
 
-  init(_ machine: consuming StateMachine, cluster: ClusterID) {
-    converter = Converter(machine, cluster: cluster.description)
-  }
+  init(_ machine: consuming StateMachine) { converter = Converter(machine) }
 
   /// Converts the closed store in `directory`, and returns the timestamp of the last batch.
   ///
   /// - Parameter configurations: The encoded `StoredConfigurations` up to `last`.
   package static func convert(
-    _ directory: String, of cluster: ClusterID, through last: LogIndex, configurations: Bytes,
+    _ directory: String, through last: LogIndex, configurations: Bytes,
     log: LogWriter
   ) throws(RecoveryFailure) -> Instant {
     let store = try onDisk { () throws(StorageError) in try StateStore(directory: directory) }
-    var replay = StoreReplay(try StoredState.load(store), cluster: cluster)
+    var replay = StoreReplay(try StoredState.load(store))
     try replay.apply(through: last, to: store) { first throws(StorageError) in
       try blocking { log.read(from: first, through: last, maxBytes: 8 << 20, completion: $0) }
     }

@@ -1,5 +1,6 @@
 internal import Journal
 internal import Messages
+internal import Queries
 internal import Raft
 internal import Replica
 internal import StateMachine

@@ -1,4 +1,6 @@
+internal import Definitions
 internal import Messages
+internal import Queries
 internal import StateMachine
 internal import Units
 

@@ -3,6 +3,7 @@ internal import Cron
 internal import GRPC
 internal import Messages
 internal import Node
+internal import Queries
 internal import StateMachine
 internal import Units
 

@@ -1,6 +1,7 @@
 internal import GRPC
 internal import Messages
 internal import Node
+internal import Queries
 internal import StateMachine
 
 /// Implements `carillon.v1.HostService`: the hosts that workers run on, including those that are

@@ -1,7 +1,9 @@
 internal import Cron
+internal import Definitions
 internal import GRPC
 internal import Messages
 internal import Node
+internal import Queries
 internal import Scheduler
 internal import StateMachine
 internal import Units

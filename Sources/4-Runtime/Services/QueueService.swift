@@ -1,5 +1,6 @@
 internal import GRPC
 internal import Messages
+internal import Queries
 internal import StateMachine
 
 /// Implements `carillon.v1.QueueService`: queues, pools, holds and freezes. Purges and priority

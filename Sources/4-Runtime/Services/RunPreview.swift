@@ -2,6 +2,7 @@ internal import GRPC
 internal import Masking
 internal import Messages
 internal import Node
+internal import Queries
 internal import StateMachine
 internal import Units
 

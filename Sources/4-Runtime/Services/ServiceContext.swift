@@ -1,6 +1,8 @@
+internal import Definitions
 internal import GRPC
 internal import Messages
 internal import Node
+internal import Queries
 internal import StateMachine
 internal import Units
 

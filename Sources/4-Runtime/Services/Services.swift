@@ -1,3 +1,4 @@
+internal import Definitions
 public import GRPC
 internal import Messages
 public import Node

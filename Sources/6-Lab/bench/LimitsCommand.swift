@@ -1,5 +1,7 @@
 import ArgumentParser
+import Leader
 import Messages
+import Queries
 import StateMachine
 import Units
 

@@ -1,4 +1,6 @@
+import Leader
 import Messages
+import Queries
 import StateMachine
 import Units
 
@@ -128,9 +130,11 @@ extension Leader {
 
   /// Tries each message that is due. All tries fail if there is an error.
   mutating func notify(only: String? = nil, error: String? = nil, isRejected: Bool = false) {
-    let outputs = machine.failuresToCompare.map { ($0.jobId, FailureOutput(of: $0, log: [])) }
+    if let command = machine.diagnoseJobs() { apply([command, command]) }
     // The second command is void.
-    if let command = machine.decideAlerts(cluster: "c1", outputs: Dictionary(outputs) { $1 }) {
+    if let command = machine.decideAlerts(
+      cluster: "c1", readingLogWith: { _ in ListLogsResponse() })
+    {
       apply([command, command])
     }
     for recipient in machine.dueRecipients(at: clock) where only ?? recipient == recipient {

@@ -1,3 +1,4 @@
+import Queries
 import ReleasedLog
 import StateMachine
 import Units

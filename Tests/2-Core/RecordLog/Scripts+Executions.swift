@@ -1,4 +1,7 @@
+import Definitions
+import Leader
 import Messages
+import Queries
 import StateMachine
 import Units
 

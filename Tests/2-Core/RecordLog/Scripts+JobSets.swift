@@ -1,4 +1,6 @@
+import Definitions
 import Messages
+import Queries
 import StateMachine
 import Units
 

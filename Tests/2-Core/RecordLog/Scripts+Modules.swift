@@ -1,3 +1,4 @@
+import Leader
 import Messages
 import StateMachine
 import Units

@@ -1,3 +1,5 @@
+import Definitions
+import Leader
 import Messages
 import StateMachine
 import Units

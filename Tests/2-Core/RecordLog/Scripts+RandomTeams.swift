@@ -1,3 +1,4 @@
+import Leader
 import Messages
 import ReleasedLog
 import StateMachine

@@ -1,4 +1,6 @@
+import Leader
 import Messages
+import Queries
 import StateMachine
 import Units
 

@@ -1,4 +1,6 @@
+public import Definitions
 public import Messages
+import Queries
 public import StateMachine
 public import Units
 

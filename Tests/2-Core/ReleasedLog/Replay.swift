@@ -1,3 +1,4 @@
+import Queries
 public import StateMachine
 public import Units
 

@@ -1,6 +1,7 @@
 import Conversion
 import Foundation
 import Messages
+import Queries
 import ReleasedLog
 import StateMachine
 import Testing
@@ -18,7 +19,7 @@ import Units
   @Test(arguments: logs) func aReplayGivesTheReleasedResults(name: String) throws {
     let expected = try #require(RecordedLogs.trace(of: name))
     let size = 2 * Trace.Aspect.allCases.count
-    var converter = Converter(StateMachine(), cluster: "c1")
+    var converter = Converter(StateMachine())
     var (trace, output, store) = (Trace(), ApplyOutput(wantsAnswers: false), [Bytes: Bytes]())
     func apply(_ index: LogIndex, _ term: Term, _ batch: Bytes?) {
       output.removeAll()
@@ -61,7 +62,7 @@ import Units
   /// A further command at the start of an entry shifts its IDs, as an unknown difference would.
   @Test(arguments: [(CommandKind.enqueue, "did not create"), (.grant, "did not grant")])
   func aShiftedIDIsFound(before kind: CommandKind, sign: String) throws {
-    var converter = Converter(StateMachine(), cluster: "c1")
+    var converter = Converter(StateMachine())
     var output = ApplyOutput(wantsAnswers: false)
     for var entry in try RecordedLogs.read("one-node.log").entries where converter.difference == nil
     {

@@ -3,6 +3,7 @@ import ReleasedLog
 import Testing
 import Units
 
+@testable import Definitions
 @testable import StateMachine
 
 /// The logs of a release pin a rule only if they reach it. Kinds and refusals are listed by the

@@ -1,3 +1,4 @@
+import Definitions
 import ReleasedLog
 import StateMachine
 import Testing

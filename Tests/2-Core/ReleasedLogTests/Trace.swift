@@ -1,5 +1,6 @@
 import Units
 
+@testable import Definitions
 @testable import StateMachine
 
 /// What clients and workers can observe of a log's entries, and rely on afterwards. The files `*.trace`

@@ -3,6 +3,8 @@ import Raft
 import Testing
 import Units
 
+@testable import Definitions
+@testable import Leader
 @testable import Replica
 @testable import Simulator
 @testable import StateMachine

@@ -4,6 +4,7 @@ import TestKit
 import Testing
 import Units
 
+@testable import Leader
 @testable import Replica
 @testable import Simulator
 @testable import StateMachine

@@ -1,6 +1,8 @@
 import Testing
 import Units
 
+@testable import Definitions
+@testable import Queries
 @testable import Replica
 @testable import Simulator
 @testable import StateMachine

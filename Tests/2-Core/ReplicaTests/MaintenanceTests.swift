@@ -5,6 +5,7 @@ import TestKit
 import Testing
 import Units
 
+@testable import Definitions
 @testable import Replica
 @testable import Simulator
 @testable import StateMachine

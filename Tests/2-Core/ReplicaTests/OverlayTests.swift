@@ -1,3 +1,4 @@
+import Queries
 import StateMachine
 import TestKit
 import Testing

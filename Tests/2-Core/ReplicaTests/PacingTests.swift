@@ -2,6 +2,7 @@ import Messages
 import Testing
 import Units
 
+@testable import Leader
 @testable import Replica
 @testable import Simulator
 @testable import StateMachine

@@ -1,6 +1,7 @@
 import Testing
 import Units
 
+@testable import Queries
 @testable import Replica
 @testable import Simulator
 @testable import StateMachine

@@ -5,6 +5,8 @@ import TestKit
 import Testing
 import Units
 
+@testable import Definitions
+@testable import Queries
 @testable import Replica
 @testable import Simulator
 @testable import StateMachine

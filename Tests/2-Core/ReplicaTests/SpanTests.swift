@@ -3,6 +3,7 @@ import Raft
 import Testing
 import Units
 
+@testable import Queries
 @testable import Replica
 @testable import Simulator
 @testable import StateMachine

@@ -1,5 +1,8 @@
 import Cron
+import Definitions
+import Leader
 import Messages
+import Queries
 import StateMachine
 import TestKit
 import Testing

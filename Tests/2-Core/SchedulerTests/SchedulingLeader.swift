@@ -1,5 +1,7 @@
 import Cron
+import Definitions
 import Messages
+import Queries
 import StateMachine
 import TestKit
 import Units

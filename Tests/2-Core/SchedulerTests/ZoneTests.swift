@@ -1,4 +1,5 @@
 import Cron
+import Definitions
 import Messages
 import StateMachine
 import TestKit

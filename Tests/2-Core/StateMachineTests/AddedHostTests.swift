@@ -2,6 +2,9 @@ import Messages
 import Testing
 import Units
 
+@testable import Definitions
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 /// Each test starts with the worker `gate`, which serves the hosts `web1` and `web2`.

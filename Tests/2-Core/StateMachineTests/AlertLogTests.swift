@@ -2,6 +2,7 @@ import Messages
 import Testing
 import Units
 
+@testable import Leader
 @testable import StateMachine
 
 @Suite struct AlertLogTests {

@@ -2,6 +2,8 @@ import Messages
 import Testing
 import Units
 
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 /// A backfill waits for its runs, and reports how they have ended.

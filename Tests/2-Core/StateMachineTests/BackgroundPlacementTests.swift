@@ -2,6 +2,8 @@ import Messages
 import Testing
 import Units
 
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 /// A worker that would ignore `keep_background`, `reuse` or `success_exit_codes` gets no job with them.

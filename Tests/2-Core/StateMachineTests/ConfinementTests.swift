@@ -2,6 +2,8 @@ import Messages
 import Testing
 import Units
 
+@testable import Definitions
+@testable import Leader
 @testable import StateMachine
 
 /// The setting `confine_roles`. `bob` operates the module `ours`.

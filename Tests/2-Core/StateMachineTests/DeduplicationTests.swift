@@ -3,6 +3,8 @@ import TestKit
 import Testing
 import Units
 
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 @Suite struct DeduplicationTests {

@@ -2,6 +2,9 @@ import Messages
 import Testing
 import Units
 
+@testable import Definitions
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 /// What people changed in a module's jobs survives its deploys.
@@ -397,8 +400,7 @@ import Units
   // MARK: Names of listeners
 
   @Test func listenersWithOneHandlerAreNamedAfterTheirEventsAndKeepTheirNames() throws {
-    func names(_ listeners: [String], since old: [ModuleState.Subscription] = []) throws -> [String]
-    {
+    func names(_ listeners: [String], since old: [Manifest.Subscription] = []) throws -> [String] {
       let items = listeners.map { #"{"event":"\#($0)","handler":"alert.sh"}"# }
       let manifest = ModuleTests.manifest("1", listeners: items.joined(separator: ","))
       var parsed = try Manifest(unnamed: manifest, at: StateMachine.newestVersion)

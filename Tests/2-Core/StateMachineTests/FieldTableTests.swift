@@ -4,6 +4,7 @@ import TestKit
 import Testing
 import Units
 
+@testable import Definitions
 @testable import StateMachine
 
 /// Every field that the API lets clients write in a job or a schedule has a row, and a key in manifests.

@@ -2,6 +2,9 @@ import Messages
 import Testing
 import Units
 
+@testable import Definitions
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 /// Runs flows that are written in the syntax of `--step`, on the hosts `a`, `b` and `lb`. A command step

@@ -1,6 +1,7 @@
 import Testing
 import Units
 
+@testable import Definitions
 @testable import StateMachine
 
 /// Events are stored with these texts, so every build has to write the same bytes.

@@ -2,6 +2,7 @@ import Messages
 import Testing
 import Units
 
+@testable import Definitions
 @testable import StateMachine
 
 /// Updates by mask and comparisons of jobs use the same fields.

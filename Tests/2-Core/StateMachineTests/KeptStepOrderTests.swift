@@ -2,6 +2,7 @@ import Messages
 import Testing
 import Units
 
+@testable import Queries
 @testable import StateMachine
 
 @Suite struct KeptStepOrderTests {

@@ -3,6 +3,9 @@ import TestKit
 import Testing
 import Units
 
+@testable import Definitions
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 /// Idempotency keys with short lives, and the reserve for operators.

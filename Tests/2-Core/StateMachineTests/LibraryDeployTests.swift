@@ -2,6 +2,7 @@ import Messages
 import Testing
 import Units
 
+@testable import Leader
 @testable import StateMachine
 
 /// What a deploy of an application does to the executions that wait for its handlers.

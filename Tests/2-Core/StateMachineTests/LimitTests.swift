@@ -2,6 +2,8 @@ import Messages
 import Testing
 import Units
 
+@testable import Definitions
+@testable import Leader
 @testable import StateMachine
 
 /// Queues and schedules that a request brings along count against the limits, as those do that are

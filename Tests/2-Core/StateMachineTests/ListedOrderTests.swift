@@ -2,6 +2,9 @@ import Messages
 import Testing
 import Units
 
+@testable import Definitions
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 /// Steps run in the listed order unless one of them says what it needs.

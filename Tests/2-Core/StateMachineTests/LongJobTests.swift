@@ -2,6 +2,8 @@ import Messages
 import Testing
 import Units
 
+@testable import Definitions
+@testable import Leader
 @testable import StateMachine
 
 /// Jobs that go on without contact, and jobs that must never start twice.

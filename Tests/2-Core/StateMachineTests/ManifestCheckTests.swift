@@ -1,6 +1,7 @@
 import Testing
 import Units
 
+@testable import Definitions
 @testable import StateMachine
 
 /// The limits on the search for a manifest's errors.

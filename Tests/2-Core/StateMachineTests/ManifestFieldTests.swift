@@ -2,6 +2,8 @@ import Messages
 import Testing
 import Units
 
+@testable import Definitions
+@testable import Leader
 @testable import StateMachine
 
 /// A manifest reaches the fields that the API has, and a deploy merges each of them.

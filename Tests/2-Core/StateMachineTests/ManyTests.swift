@@ -3,6 +3,7 @@ import TestKit
 import Testing
 import Units
 
+@testable import Leader
 @testable import StateMachine
 
 /// As many definitions as the limits allow.

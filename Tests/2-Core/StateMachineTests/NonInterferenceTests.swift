@@ -3,6 +3,9 @@ import Messages
 import Testing
 import Units
 
+@testable import Definitions
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 /// Team B runs a fixed workload alone, and again while team A tries everything. B must observe the same,

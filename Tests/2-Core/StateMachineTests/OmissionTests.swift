@@ -2,6 +2,8 @@ import Messages
 import Testing
 import Units
 
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 /// Work that is left undone although no run fails.
@@ -12,7 +14,7 @@ import Units
   private func problems() throws -> [JobProblem] {
     var reader = HealthReader(at: node.clock)
     let job = try #require(node.machine.jobs.order.first)
-    return node.machine.problems(of: job, &reader).filter { $0.begins <= node.clock }
+    return reader.problems(of: job, in: node.machine)
   }
 
   private mutating func notified() -> [JobHealth.Reason] {

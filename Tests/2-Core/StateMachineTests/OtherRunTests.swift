@@ -2,6 +2,8 @@ import Messages
 import Testing
 import Units
 
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 /// How a schedule's overlap policy treats the runs of its job that are not its own.

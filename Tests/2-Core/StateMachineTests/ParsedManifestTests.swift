@@ -2,6 +2,7 @@ import Messages
 import Testing
 import Units
 
+@testable import Definitions
 @testable import StateMachine
 
 @Suite struct ParsedManifestTests {

@@ -1,6 +1,7 @@
 import Testing
 import Units
 
+@testable import Definitions
 @testable import StateMachine
 
 @Suite struct PartitionedDictionaryTests {

@@ -2,6 +2,8 @@ import TestKit
 import Testing
 import Units
 
+@testable import Definitions
+@testable import Leader
 @testable import StateMachine
 
 /// Compares the single pass with a walk through a tree for each term.

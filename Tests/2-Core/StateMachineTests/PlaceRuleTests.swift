@@ -2,6 +2,8 @@ import Messages
 import Testing
 import Units
 
+@testable import Definitions
+@testable import Queries
 @testable import StateMachine
 
 /// The rules "Place" and "Files".

@@ -2,6 +2,8 @@ import Messages
 import Testing
 import Units
 
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 /// Compares the shorter paths of decision 0081 with the general ones.

@@ -3,6 +3,8 @@ import TestKit
 import Testing
 import Units
 
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 /// Plans, counts and steps of retention are applied long after they were read, and between restarts.

@@ -3,6 +3,8 @@ import TestKit
 import Testing
 import Units
 
+@testable import Definitions
+@testable import Leader
 @testable import StateMachine
 
 /// Random changes of modules, their attached jobs and workers' runtimes.

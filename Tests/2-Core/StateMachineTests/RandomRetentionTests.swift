@@ -3,6 +3,9 @@ import TestKit
 import Testing
 import Units
 
+@testable import Definitions
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 /// Retention among random operations, with each of its steps applied some entries after it was read.

@@ -3,6 +3,8 @@ import TestKit
 import Testing
 import Units
 
+@testable import Definitions
+@testable import Leader
 @testable import StateMachine
 
 /// Compares random operations with a plain model: nothing is lost, leases exclude each other,

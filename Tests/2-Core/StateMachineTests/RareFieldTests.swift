@@ -4,6 +4,9 @@ import TestKit
 import Testing
 import Units
 
+@testable import Definitions
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 /// Fields whose effect the walk over all requests (`InteropTests/fields`) cannot see at its one node.

@@ -3,6 +3,9 @@ import TestKit
 import Testing
 import Units
 
+@testable import Definitions
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 /// Compares the pairs of `readyWork` with what a look at every execution allows.

@@ -3,6 +3,8 @@ import TestKit
 import Testing
 import Units
 
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 /// Messages that a receiver rejects, and notifications that get a message of their own.

@@ -2,6 +2,9 @@ import Messages
 import Testing
 import Units
 
+@testable import Definitions
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 /// However a run was requested, its requesters cannot approve it or any of its steps.

@@ -2,6 +2,8 @@ import Messages
 import Testing
 import Units
 
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 /// `oli` operates, and `desk` may run, the jobs whose names begin with `ou`. `bob` operates all jobs.

@@ -2,6 +2,7 @@ import Messages
 import Testing
 import Units
 
+@testable import Leader
 @testable import StateMachine
 
 /// A refusal that asks the client to try again must not become the answer to its next attempt.

@@ -5,6 +5,8 @@ import TestKit
 import Testing
 import Units
 
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 /// The cluster's time is set back after the clocks were ahead.
@@ -135,7 +137,7 @@ import Units
   func memoryMatchesTheRecordsAfterARewindOfAnOldState(name: String) throws {
     let entries = try RecordedLogs.read(name).entries
     var node = SingleNode(wantsAnswers: false)
-    var converter = Converter(StateMachine(), cluster: "c1")
+    var converter = Converter(StateMachine())
     for (number, entry) in entries.enumerated() {
       node.output.removeAll()
       converter.apply(index: entry.index, term: entry.term, batch: entry.batch, into: &node.output)

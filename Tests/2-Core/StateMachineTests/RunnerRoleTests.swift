@@ -2,6 +2,8 @@ import Messages
 import Testing
 import Units
 
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 /// `desk` and `ci` may run the jobs whose names begin with `re`.

@@ -6,6 +6,8 @@ import TestKit
 import Testing
 import Units
 
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 @Suite struct RuntimeCatalogTests {
@@ -17,7 +19,7 @@ import Units
     let first = logs.filter { $0.contains("requests") || $0.contains("operations") }
     for name in first + logs.filter({ !first.contains($0) })
     where !wanted.isSubset(of: events.map(\.name)) {
-      var converter = Converter(StateMachine(), cluster: "c1")
+      var converter = Converter(StateMachine())
       var output = ApplyOutput(wantsAnswers: false)
       for entry in try RecordedLogs.read(name).entries {
         output.removeAll()

@@ -2,6 +2,7 @@ import Messages
 import Testing
 import Units
 
+@testable import Queries
 @testable import StateMachine
 
 /// The defaults for waves, deduplication and resource limits, before and after machine version 13.

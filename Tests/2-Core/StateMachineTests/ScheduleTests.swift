@@ -2,6 +2,8 @@ import Messages
 import Testing
 import Units
 
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 /// What happens at a due time: by overlap and catch-up policy, while paused, and with other zone

@@ -2,6 +2,7 @@ import Messages
 import Testing
 import Units
 
+@testable import Leader
 @testable import StateMachine
 
 /// Where a character ends depends on the toolchain's Unicode tables, so apply must not ask for it.

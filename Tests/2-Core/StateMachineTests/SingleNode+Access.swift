@@ -2,6 +2,8 @@ import Messages
 import Testing
 import Units
 
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 /// `ann`, who sends all requests by default, is the admin. A token is its principal's name.

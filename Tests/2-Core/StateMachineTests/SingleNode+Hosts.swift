@@ -1,6 +1,8 @@
 import Messages
 import Units
 
+@testable import Definitions
+@testable import Queries
 @testable import StateMachine
 
 extension SingleNode {

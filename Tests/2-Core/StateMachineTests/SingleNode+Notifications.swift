@@ -3,6 +3,8 @@ import Scheduler
 import Testing
 import Units
 
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 extension SingleNode {

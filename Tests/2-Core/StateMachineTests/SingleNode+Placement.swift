@@ -1,6 +1,7 @@
 import Messages
 import Units
 
+@testable import Queries
 @testable import StateMachine
 
 extension SingleNode {

@@ -4,6 +4,9 @@ import Messages
 import Testing
 import Units
 
+@testable import Definitions
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 /// The keys of a store in order. They are sorted again only after a change.
@@ -48,6 +51,8 @@ struct SingleNode {
   var log: [Bytes] = []
   /// Whether the leader's decisions about alerts follow each entry at once.
   var decidesAlerts = true
+  /// Whether the leader's diagnoses do.
+  var judgesHealth = true
   private var generator: SeededGenerator
   /// Applies the entries of machine versions that this build no longer runs.
   var converter: Converter?
@@ -72,6 +77,12 @@ struct SingleNode {
     for command in commands { batch.append(command) }
     batch.stamp(time: clock, seed: generator.next(), takesSmallStep: takesSmallStep)
     let outcomes = apply(entry: batch.bytes)
+    if judgesHealth, machine.time == clock, machine.hasUnreviewedJobs {
+      let (own, decides) = (output, decidesAlerts)
+      (judgesHealth, decidesAlerts) = (false, false)
+      while let command = machine.diagnoseJobs() { apply([command], after: .microseconds(1)) }
+      (output, judgesHealth, decidesAlerts) = (own, true, decides)
+    }
     if decidesAlerts, !machine.needsConversion, machine.time == clock, machine.undecidedAlerts > 0 {
       let own = output
       decidesAlerts = false
@@ -86,7 +97,7 @@ struct SingleNode {
     log.append(entry)
     output.removeAll()
     if machine.needsConversion(toApply: entry) {
-      var converter = converter ?? Converter(machine, cluster: "")
+      var converter = converter ?? Converter(machine)
       converter.machine = machine
       converter.apply(index: machine.index.next(), term: term, batch: entry, into: &output)
       (machine, self.converter) = (converter.machine, converter)

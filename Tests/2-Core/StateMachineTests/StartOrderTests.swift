@@ -3,6 +3,9 @@ import Scheduler
 import Testing
 import Units
 
+@testable import Definitions
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 /// A leader with the real scheduler, and imported jobs in one order group. It starts at midnight.

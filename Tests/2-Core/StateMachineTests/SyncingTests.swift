@@ -2,6 +2,9 @@ import Messages
 import Testing
 import Units
 
+@testable import Definitions
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 /// `git` syncs the jobs `a` and `b`, `ops` is an operator, and `ci` is a viewer.

@@ -2,6 +2,9 @@ import Messages
 import Testing
 import Units
 
+@testable import Definitions
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 /// An attempt with a launcher on the worker `first`, and an idle worker on another host.

@@ -3,6 +3,9 @@ import TestKit
 import Testing
 import Units
 
+@testable import Definitions
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 @Suite struct TypeRetentionTests {

@@ -3,6 +3,9 @@ import Scheduler
 import Testing
 import Units
 
+@testable import Definitions
+@testable import Leader
+@testable import Queries
 @testable import StateMachine
 
 /// The hourly job `a` is watched, with the real scheduler and watchdog and an idle worker. Each test

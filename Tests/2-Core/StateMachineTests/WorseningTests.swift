@@ -2,6 +2,7 @@ import Messages
 import Testing
 import Units
 
+@testable import Leader
 @testable import StateMachine
 
 /// An acknowledgement covers only what its reader saw.

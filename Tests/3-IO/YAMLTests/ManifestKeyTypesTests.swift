@@ -2,6 +2,7 @@ import Foundation
 import TestKit
 import Testing
 
+@testable import Definitions
 @testable import StateMachine
 
 /// Generates the table of key types, which lets `YAML` read manifests without importing `StateMachine`,

@@ -5,6 +5,7 @@ import Messages
 import NIOCore
 import NIOPosix
 import Node
+import Queries
 import Raft
 import StateMachine
 import Storage

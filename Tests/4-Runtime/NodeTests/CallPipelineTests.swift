@@ -1,5 +1,6 @@
 import Certificates
 import GRPC
+import Leader
 import Messages
 import NIOCore
 import NetworkTestKit

@@ -1,3 +1,4 @@
+import Definitions
 import GRPC
 import Logging
 import Messages

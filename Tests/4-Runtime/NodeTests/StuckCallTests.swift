@@ -1,6 +1,9 @@
+import Definitions
 import GRPC
+import Leader
 import Messages
 import NIOCore
+import Queries
 import Raft
 import StateMachine
 import Synchronization

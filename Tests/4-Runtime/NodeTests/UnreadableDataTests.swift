@@ -1,3 +1,4 @@
+import Definitions
 import GRPC
 import Glibc
 import Journal
@@ -5,6 +6,7 @@ import Logging
 import NIOCore
 import NIOPosix
 import NodeTestKit
+import Queries
 import Raft
 import Replica
 import StateMachine

@@ -1,5 +1,6 @@
 import Journal
 import Messages
+import Queries
 import Raft
 import Replica
 import StateMachine

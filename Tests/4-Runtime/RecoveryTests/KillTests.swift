@@ -1,3 +1,4 @@
+import Definitions
 import Journal
 import Raft
 import StateMachine

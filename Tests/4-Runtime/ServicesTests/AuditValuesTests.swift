@@ -3,6 +3,7 @@ import Node
 import Testing
 import Units
 
+@testable import Queries
 @testable import Services
 @testable import StateMachine
 

@@ -1,6 +1,8 @@
 import Dispatch
 import GRPC
+import Leader
 import Messages
+import Queries
 import StateMachine
 import Testing
 import Units

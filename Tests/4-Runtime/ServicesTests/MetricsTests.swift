@@ -9,7 +9,10 @@ import TestKit
 import Testing
 import Units
 
+@testable import Definitions
+@testable import Leader
 @testable import Node
+@testable import Queries
 @testable import StateMachine
 
 /// Tests the metrics of real nodes.

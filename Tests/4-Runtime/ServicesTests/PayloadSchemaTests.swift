@@ -1,4 +1,6 @@
+import Definitions
 import GRPC
+import Leader
 import Messages
 import Node
 import StateMachine

@@ -1,5 +1,7 @@
+import Definitions
 import GRPC
 import Messages
+import Queries
 import StateMachine
 import Testing
 import Units

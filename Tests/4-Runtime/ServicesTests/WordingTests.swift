@@ -2,6 +2,7 @@ import Messages
 import Testing
 import Units
 
+@testable import Definitions
 @testable import Services
 @testable import StateMachine
 

@@ -6,6 +6,7 @@ import Testing
 import Units
 
 @testable import Control
+@testable import Definitions
 @testable import StateMachine
 
 /// Generates docs/reference/job-fields.md from `proto/`, the tables of fields and the flags, and checks

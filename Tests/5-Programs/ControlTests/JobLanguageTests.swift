@@ -4,6 +4,7 @@ import Units
 import YAML
 
 @testable import Control
+@testable import Definitions
 @testable import StateMachine
 
 /// A job that is written once has the same meaning in a job file and in a manifest.

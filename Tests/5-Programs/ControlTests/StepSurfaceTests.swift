@@ -4,6 +4,7 @@ import Units
 
 @testable import Console
 @testable import Control
+@testable import Definitions
 @testable import StateMachine
 
 /// Every field of a step means the same in a job file, a manifest, `--step` and the console's editor.

@@ -1,3 +1,4 @@
+import Queries
 import Raft
 import Replica
 import StateMachine

@@ -1,5 +1,6 @@
 import Checkers
 import HistoryReader
+import Leader
 import StateMachine
 import TestKit
 import Testing

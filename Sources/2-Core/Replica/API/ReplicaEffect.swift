@@ -1,4 +1,6 @@
+public import Definitions
 public import Messages
+public import Queries
 public import Raft
 public import StateMachine
 public import Units

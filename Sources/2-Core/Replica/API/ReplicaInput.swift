@@ -1,3 +1,4 @@
+public import Queries
 public import Raft
 public import StateMachine
 public import Units

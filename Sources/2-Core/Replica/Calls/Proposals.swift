@@ -1,3 +1,4 @@
+import Definitions
 import DequeModule
 import Raft
 import StateMachine
@@ -40,6 +41,7 @@ struct LeaderTasks: OptionSet, Sendable {
   /// Confirming the time. The next entry waits, because its stamp could undo a rewind.
   static let clock = LeaderTasks(rawValue: 256)
   static let watchdog = LeaderTasks(rawValue: 512)
+  static let health = LeaderTasks(rawValue: 1_024)
 }
 
 /// An entry that this node proposed and has not applied yet.

@@ -1,4 +1,5 @@
 import DequeModule
+import Queries
 import Raft
 import StateMachine
 import Units

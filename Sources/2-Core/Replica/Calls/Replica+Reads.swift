@@ -1,7 +1,8 @@
 import DequeModule
 import Messages
+package import Queries
 import Raft
-package import StateMachine
+import StateMachine
 import Units
 
 /// Any node serves reads from the state that it has applied. For a linearizable read, the leader

@@ -1,4 +1,5 @@
 import Messages
+import Queries
 import Raft
 import StateMachine
 import Units

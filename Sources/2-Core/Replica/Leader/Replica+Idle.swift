@@ -1,3 +1,4 @@
+import Leader
 import StateMachine
 public import Units
 

@@ -1,3 +1,5 @@
+import Leader
+import Queries
 import Raft
 import Scheduler
 import StateMachine
@@ -92,6 +94,9 @@ extension Replica {
       watchIdleWorkers()
       runScheduler()
       if now >= leadership.nextWatchdogAt { runWatchdog() }
+      if !leadership.tasksInProgress.contains(.health), let command = machine.diagnoseJobs() {
+        propose(command, .health)
+      }
       retain()
       continueOperations()
       continueConsumers()

@@ -1,3 +1,5 @@
+import Leader
+import Queries
 import StateMachine
 import Units
 

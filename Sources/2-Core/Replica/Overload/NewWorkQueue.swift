@@ -1,4 +1,5 @@
 import DequeModule
+import Queries
 package import StateMachine
 import Units
 

@@ -1,4 +1,5 @@
 import DequeModule
+import Queries
 import StateMachine
 package import Units
 

@@ -1,4 +1,5 @@
-package import StateMachine
+package import Queries
+import StateMachine
 package import Units
 
 /// Reports the effects of the entries that this process wrote as the leader. A term has one leader,

@@ -1,3 +1,4 @@
+import Queries
 import Raft
 package import StateMachine
 import Units

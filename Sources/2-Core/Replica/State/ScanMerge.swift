@@ -1,3 +1,4 @@
+package import Queries
 package import StateMachine
 import Units
 

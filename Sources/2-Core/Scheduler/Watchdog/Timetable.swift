@@ -1,4 +1,5 @@
 import Cron
+import Leader
 import Messages
 import StateMachine
 import Units

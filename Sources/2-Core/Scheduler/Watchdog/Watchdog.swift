@@ -1,4 +1,6 @@
 import Cron
+import Definitions
+import Leader
 public import StateMachine
 public import Units
 

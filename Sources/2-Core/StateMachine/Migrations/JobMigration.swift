@@ -1,3 +1,4 @@
+import Definitions
 public import Messages
 import Units
 
@@ -225,12 +226,6 @@ public struct JobMigration: Sendable {
 }
 
 extension Job {
-  static let currentDefaults = VersionRule.oneSetOfDefaults.since.rawValue
-
-  static func defaultsVersion(at version: UInt32) -> UInt32 {
-    version.follows(.oneSetOfDefaults) ? currentDefaults : 0
-  }
-
   /// True for earlier definitions in a job's history and in runs under way, also after the raise.
   var needsMigration: Bool { defaultsVersion < Self.currentDefaults }
 

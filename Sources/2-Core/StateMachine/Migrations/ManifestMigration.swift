@@ -1,13 +1,14 @@
+import Definitions
 import Messages
-import Units
+package import Units
 
 /// Writes the keys that `JobMigration` chooses into a manifest from before machine version 13, so that a
 /// rollback restores what its jobs did. The leader does this, and apply gets an ordinary manifest.
-struct ManifestMigration: Sendable {
+package struct ManifestMigration: Sendable {
   /// The jobs outside the manifest that its steps may run.
   let others: [Job]
 
-  func converted(_ bytes: Bytes) -> Bytes {
+  package func converted(_ bytes: Bytes) -> Bytes {
     guard let manifest = try? Manifest(parsing: bytes, at: MachineVersion.v12.rawValue),
       let root = try? JSON(parsing: bytes)
     else { return bytes }

@@ -37,7 +37,7 @@ public struct MigrationMarks: OptionSet, Hashable, Sendable {
     }
   }
 
-  func warnings(about job: Job) -> [Warning] {
+  package func warnings(about job: Job) -> [Warning] {
     sentences(about: job).map {
       let text = "since the upgrade, \($0.text). Any edit of the job removes this warning"
       return Warning(.changedByUpgrade, about: $0.key, message: text)

@@ -1,4 +1,5 @@
-import Messages
+package import Definitions
+package import Messages
 import Units
 
 /// Migrates the stored state when the machine version rises to 13.
@@ -73,7 +74,7 @@ extension StateMachine {
 
   /// Returns a function that gives an earlier version of a job the keys that keep its behaviour today.
   /// - Parameter steps: the steps whose jobs the function may need.
-  func conversion(
+  package func conversion(
     ofVersionsOf slot: Int32, running steps: [FlowStep], _ visibility: Visibility? = nil
   )
     -> @Sendable (Job) -> Job
@@ -108,7 +109,7 @@ extension StateMachine {
     }
   }
 
-  func manifestMigration(for module: ModuleState) -> ManifestMigration {
+  package func manifestMigration(for module: ModuleState) -> ManifestMigration {
     let others = jobsOfSteps(module.definitions.flatMap(\.steps)).compactMap(jobs.slot(nameOrID:))
     return ManifestMigration(
       others: others.map(identifiedMessage))
@@ -159,7 +160,7 @@ extension JobDefinition {
 
   /// Returns the definition with other keys. `convert` must not change the values that the definition
   /// also has outside its message.
-  func converted(by convert: (Job) -> Job) -> JobDefinition {
+  package func converted(by convert: (Job) -> Job) -> JobDefinition {
     let old = namedMessage
     guard case let new = convert(old), new != old else { return self }
     var definition = self

@@ -1,7 +1,9 @@
+public import Definitions
 import GRPC
 import Logging
 public import Messages
 import NIOCore
+import Queries
 import Raft
 import Replica
 public import StateMachine

@@ -1,5 +1,7 @@
+import Definitions
 import GRPC
 public import Messages
+import Queries
 import Replica
 import StateMachine
 import Units

@@ -1,3 +1,4 @@
+import Definitions
 import GRPC
 import Messages
 import StateMachine

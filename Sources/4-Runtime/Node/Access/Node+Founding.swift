@@ -1,4 +1,5 @@
 import Certificates
+import Definitions
 import GRPC
 import Logging
 import Messages

@@ -1,6 +1,8 @@
+import Definitions
 import GRPC
 import Logging
 import Messages
+import Queries
 import StateMachine
 import Units
 

@@ -1,4 +1,6 @@
+import Definitions
 import Messages
+import Queries
 public import StateMachine
 import Units
 

@@ -1,6 +1,7 @@
 import GRPC
 import Messages
 import NIOCore
+public import Queries
 import Replica
 public import StateMachine
 import Storage

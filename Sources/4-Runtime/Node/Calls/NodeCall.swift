@@ -1,5 +1,6 @@
 public import GRPC
 public import Messages
+import Queries
 import StateMachine
 public import Units
 

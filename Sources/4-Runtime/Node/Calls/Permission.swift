@@ -1,5 +1,7 @@
+public import Definitions
 public import Messages
-public import StateMachine
+import Queries
+import StateMachine
 
 /// The authorization step: compares a principal's roles with the role that the proto file requires
 /// for the method. Whether a role covers a particular record is checked later, where the record is

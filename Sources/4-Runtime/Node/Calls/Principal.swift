@@ -1,5 +1,7 @@
+public import Definitions
 import GRPC
-public import StateMachine
+import Queries
+import StateMachine
 
 /// A user or program that makes calls. All of its calls on a node share one object, whichever
 /// credential they use.

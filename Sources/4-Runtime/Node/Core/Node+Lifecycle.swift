@@ -5,6 +5,7 @@ import Logging
 import Messages
 import NIOCore
 import NIOPosix
+import Queries
 import Raft
 import Replica
 import StateMachine

@@ -1,3 +1,5 @@
+public import Definitions
+public import Queries
 import Replica
 public import StateMachine
 

@@ -1,5 +1,6 @@
 public import Cron
 public import Messages
+public import Queries
 import Raft
 import Replica
 public import StateMachine

@@ -1,14 +1,16 @@
 import Certificates
 import CoreMetrics
 import Cron
+package import Definitions
 public import GRPC
 public import Logging
 package import Messages
 import NIOCore
 import NIOPosix
+import Queries
 import Raft
 import Replica
-package import StateMachine
+import StateMachine
 public import Units
 
 /// A member of a cluster. Its replica, its server and all of its connections run on one event loop,

@@ -1,9 +1,11 @@
 import Replica
+import StateMachine
 import Storage
 import Units
 
 /// A hash over all rows of a store. At the same log entry it is equal on every node, however the
-/// store's files are laid out. The node's own record of configurations is left out.
+/// store's files are laid out. The node's own record of configurations is left out, and so are the
+/// responses that it has rendered.
 enum ContentsHash {
   /// Reads the whole checkpoint in `directory`, which may take long.
   static func of(_ directory: String) throws(StorageError) -> Hash128 {
@@ -18,6 +20,7 @@ enum ContentsHash {
       for row in page.rows {
         bytes.append(littleEndian: UInt32(row.key.count))
         bytes.append(contentsOf: row.key)
+        if StoredAnswer.isLocal(kind: row.key[0], row.value.first) { continue }
         bytes.append(littleEndian: UInt32(row.value.count))
         bytes.append(contentsOf: row.value)
       }

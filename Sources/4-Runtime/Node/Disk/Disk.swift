@@ -1,5 +1,6 @@
 import DequeModule
 import Journal
+import Queries
 import Raft
 import Replica
 import StateMachine

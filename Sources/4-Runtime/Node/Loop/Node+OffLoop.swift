@@ -3,6 +3,7 @@ import GRPC
 import Glibc
 import NIOCore
 import NIOPosix
+import Queries
 import Replica
 import StateMachine
 import Units

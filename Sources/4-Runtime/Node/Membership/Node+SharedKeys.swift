@@ -1,9 +1,11 @@
 public import Certificates
+import Definitions
 import GRPC
 import Logging
 public import Messages
 import NIOCore
 import NIOPosix
+import Queries
 import Raft
 import Sealing
 import StateMachine

@@ -1,3 +1,4 @@
+import Queries
 import StateMachine
 import Telemetry
 import Units

@@ -1,3 +1,5 @@
+import Definitions
+import Queries
 import StateMachine
 import Telemetry
 import Units

@@ -1,5 +1,6 @@
 import GRPC
 import NIOCore
+import Queries
 import StateMachine
 import Units
 

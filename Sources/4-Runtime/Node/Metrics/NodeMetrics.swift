@@ -1,5 +1,6 @@
 import CoreMetrics
 import DequeModule
+import Queries
 import Replica
 import StateMachine
 import Telemetry

@@ -1,5 +1,7 @@
 import Certificates
+import Definitions
 import Messages
+import Queries
 import StateMachine
 import Storage
 import Telemetry

@@ -1,4 +1,6 @@
+import Leader
 import Messages
+import Queries
 import Raft
 import Replica
 import StateMachine

@@ -1,3 +1,4 @@
+import Queries
 import Replica
 import StateMachine
 import Storage

@@ -3,6 +3,7 @@ import Journal
 public import Messages
 import NIOCore
 import NIOPosix
+import Queries
 import Replica
 import Sealing
 import StateMachine

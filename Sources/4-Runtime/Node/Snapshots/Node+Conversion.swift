@@ -42,7 +42,7 @@ extension Node {
     let generation = disk.generation
     let configurations = disk.encodedConfigurations(upTo: last)
     pool.runIfActive(eventLoop: turn.eventLoop) {
-      [cluster, log = disk.log, state = disk.stateThreads] in
+      [log = disk.log, state = disk.stateThreads] in
       Result<Instant, NodeEnd> { () throws(NodeEnd) in
         do throws(StorageError) {
           try blocking { state.link(into: directory, completion: $0) }
@@ -51,7 +51,7 @@ extension Node {
         }
         do throws(RecoveryFailure) {
           return try StoreReplay.convert(
-            directory, of: cluster, through: last, configurations: configurations, log: log)
+            directory, through: last, configurations: configurations, log: log)
         } catch { throw NodeEnd(error.kind == .disk ? .io : .data, error.description) }
       }
     }.assumeIsolated().whenComplete { [weak self] result in

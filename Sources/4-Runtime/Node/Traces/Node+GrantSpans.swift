@@ -1,5 +1,6 @@
 import GRPC
 import Messages
+import Queries
 import StateMachine
 import Telemetry
 public import Units

@@ -2,6 +2,7 @@ import GRPC
 import Logging
 import Messages
 import NIOCore
+import Queries
 import Replica
 import StateMachine
 public import Units

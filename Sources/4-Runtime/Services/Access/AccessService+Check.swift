@@ -1,5 +1,7 @@
+internal import Definitions
 internal import Messages
 internal import Node
+internal import Queries
 internal import StateMachine
 
 /// Implements `CheckAccess`, using the same rules as the call pipeline and apply.

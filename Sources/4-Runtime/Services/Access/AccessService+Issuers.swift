@@ -3,6 +3,7 @@ internal import Messages
 internal import Node
 internal import Notifications
 internal import OpenID
+internal import Queries
 internal import StateMachine
 internal import Units
 

@@ -1,3 +1,4 @@
+internal import Definitions
 internal import Messages
 internal import StateMachine
 internal import Units

@@ -1,8 +1,10 @@
+internal import Definitions
 internal import GRPC
 internal import Logging
 internal import Messages
 internal import NIOCore
 internal import Node
+internal import Queries
 internal import StateMachine
 internal import Units
 

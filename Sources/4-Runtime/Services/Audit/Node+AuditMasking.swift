@@ -1,4 +1,5 @@
 internal import Node
+internal import Queries
 internal import StateMachine
 internal import Units
 

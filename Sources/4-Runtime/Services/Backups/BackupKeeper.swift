@@ -1,4 +1,5 @@
 internal import Curl
+internal import Definitions
 internal import GRPC
 internal import Messages
 internal import NIOCore

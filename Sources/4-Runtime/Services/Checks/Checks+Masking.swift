@@ -1,3 +1,4 @@
+internal import Definitions
 internal import Masking
 internal import Messages
 internal import StateMachine

@@ -1,4 +1,5 @@
 internal import Cron
+internal import Definitions
 internal import GRPC
 internal import Messages
 internal import Node

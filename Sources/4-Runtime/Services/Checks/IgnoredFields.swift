@@ -1,5 +1,7 @@
+internal import Definitions
 internal import MessageSchema
 internal import Messages
+internal import Queries
 internal import StateMachine
 internal import Units
 

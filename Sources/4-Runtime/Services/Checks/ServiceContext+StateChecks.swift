@@ -1,10 +1,11 @@
 internal import Messages
 internal import Node
+internal import Queries
 internal import StateMachine
 internal import Units
 
-/// Checks that depend on the state and run before a command is logged: payload schemas, and
-/// scheduled times to skip. Their errors reveal information about records, and the state may change
+/// Checks that depend on the state and run before a command is logged: definitions, payload schemas,
+/// and scheduled times to skip. Their errors reveal information about records, and the state may change
 /// between a call and its retry. So the principal's permissions, and the stored response for an
 /// idempotency key, take precedence over these checks.
 extension ServiceContext {
@@ -16,12 +17,15 @@ extension ServiceContext {
   func stateCheck(of command: Command) -> StateCheck? {
     switch command.header.kind {
     case .createJob, .updateJob, .rollbackJob, .applyJobs:
-      stepPayloadCheck(of: command, after: schemaChangeCheck(of: command))
+      definitionCheck(
+        of: command, after: stepPayloadCheck(of: command, after: schemaChangeCheck(of: command)))
     case .applyModule:
       stepPayloadCheck(
         of: command, after: eventSchemaCheck(of: command, then: schemaChangeCheck(of: command)))
     case .createEventType, .updateEventType: eventSchemaCheck(of: command)
-    case .createSchedule, .updateSchedule, .triggerSchedule: schedulePayloadCheck(of: command)
+    case .createSchedule, .updateSchedule:
+      definitionCheck(of: command, after: schedulePayloadCheck(of: command))
+    case .triggerSchedule: schedulePayloadCheck(of: command)
     case .skipDueTimes: dueTimeCheck(of: command)
     default: nil
     }

@@ -1,5 +1,7 @@
+internal import Leader
 internal import Messages
 internal import Notifications
+internal import Queries
 internal import StateMachine
 internal import Units
 

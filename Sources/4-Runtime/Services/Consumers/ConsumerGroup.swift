@@ -1,7 +1,9 @@
+internal import Definitions
 internal import GRPC
 internal import Messages
 internal import NIOCore
 internal import Node
+internal import Queries
 internal import StateMachine
 internal import Units
 

@@ -1,3 +1,4 @@
+internal import Definitions
 internal import GRPC
 internal import Messages
 internal import NIOCore

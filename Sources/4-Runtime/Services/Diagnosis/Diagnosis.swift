@@ -1,7 +1,10 @@
 internal import Cron
+internal import Definitions
 internal import GRPC
+internal import Leader
 internal import Messages
 internal import Node
+internal import Queries
 internal import StateMachine
 internal import Units
 

@@ -1,5 +1,6 @@
 internal import Messages
 internal import Node
+internal import Queries
 internal import StateMachine
 
 /// Reports the cluster's alerts. They are only warnings, because scripts treat exit status 1 as a

@@ -1,4 +1,7 @@
+internal import Definitions
+internal import Leader
 internal import Messages
+internal import Queries
 internal import StateMachine
 
 extension Findings {

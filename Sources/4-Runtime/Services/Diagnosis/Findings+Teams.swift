@@ -1,3 +1,4 @@
+internal import Queries
 internal import StateMachine
 
 extension Findings {

@@ -1,8 +1,10 @@
 internal import GRPC
+internal import Leader
 internal import Logging
 internal import Masking
 internal import Messages
 internal import Node
+internal import Queries
 internal import StateMachine
 internal import Units
 

@@ -1,6 +1,7 @@
 internal import Cron
 internal import Messages
 internal import Node
+internal import Queries
 internal import Scheduler
 internal import StateMachine
 internal import Units

@@ -1,6 +1,8 @@
 internal import Cron
+internal import Definitions
 internal import Messages
 internal import Node
+internal import Queries
 internal import Scheduler
 internal import StateMachine
 internal import Units

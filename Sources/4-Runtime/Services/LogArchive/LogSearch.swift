@@ -2,6 +2,7 @@ internal import GRPC
 internal import Messages
 internal import NIOCore
 internal import Node
+internal import Queries
 internal import StateMachine
 internal import Units
 

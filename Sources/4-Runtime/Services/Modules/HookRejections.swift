@@ -1,5 +1,6 @@
 internal import Logging
 internal import Messages
+internal import Queries
 internal import StateMachine
 internal import Units
 

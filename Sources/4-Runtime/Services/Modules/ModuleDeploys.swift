@@ -1,3 +1,4 @@
+internal import Definitions
 internal import Messages
 internal import Node
 internal import StateMachine
@@ -42,7 +43,9 @@ struct ModuleDeploys {
     let version = context.node.machineVersion
     context.checkOffLoop(bytes: command.body.count, refused: { completion(.failure($0)) }) {
       (prepared: Prepared) in
-      if !isRollback, let failure = ignoredField(in: prepared) {
+      if let failure = prepared.manifest.refusal?.clientFailure
+        ?? (isRollback ? nil : ignoredField(in: prepared))
+      {
         return context.submit(command, after: { $0(failure) }, for: call, completion: completion)
       }
       context.definitionWarnings(about: prepared.jobs, for: call) { found in

@@ -1,5 +1,7 @@
+internal import Leader
 internal import Messages
 internal import Node
+internal import Queries
 internal import StateMachine
 internal import Units
 

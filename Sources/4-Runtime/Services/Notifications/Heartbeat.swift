@@ -1,4 +1,5 @@
 internal import GRPC
+internal import Leader
 internal import Logging
 internal import Messages
 internal import Node

@@ -1,7 +1,10 @@
+internal import Definitions
 internal import GRPC
+internal import Leader
 internal import Messages
 internal import Node
 internal import Notifications
+internal import Queries
 internal import StateMachine
 internal import Units
 

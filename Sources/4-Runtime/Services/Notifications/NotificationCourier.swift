@@ -1,10 +1,12 @@
 internal import Cron
 internal import GRPC
+internal import Leader
 internal import Logging
 internal import Messages
 internal import NIOCore
 internal import Node
 internal import Notifications
+internal import Queries
 internal import StateMachine
 internal import Units
 

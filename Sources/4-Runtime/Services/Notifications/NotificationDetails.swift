@@ -1,7 +1,9 @@
 internal import GRPC
+internal import Leader
 internal import Masking
 internal import Messages
 internal import Node
+internal import Queries
 internal import StateMachine
 internal import Units
 

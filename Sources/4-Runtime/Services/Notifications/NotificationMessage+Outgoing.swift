@@ -1,6 +1,7 @@
 internal import Cron
 internal import Messages
 internal import Notifications
+internal import Queries
 internal import StateMachine
 internal import Units
 

@@ -1,3 +1,4 @@
+internal import Leader
 internal import Messages
 internal import Node
 internal import Notifications

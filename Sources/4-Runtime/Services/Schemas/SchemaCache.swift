@@ -1,5 +1,6 @@
 internal import Messages
 internal import Node
+internal import Queries
 internal import StateMachine
 internal import Units
 

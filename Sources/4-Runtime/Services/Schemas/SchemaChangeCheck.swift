@@ -1,6 +1,7 @@
 internal import JSONSchema
 internal import Messages
 internal import Node
+internal import Queries
 internal import StateMachine
 internal import Units
 

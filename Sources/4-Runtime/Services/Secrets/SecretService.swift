@@ -1,7 +1,9 @@
+internal import Definitions
 internal import GRPC
 internal import Masking
 internal import Messages
 internal import Node
+internal import Queries
 internal import Sealing
 internal import StateMachine
 internal import Units

@@ -1,9 +1,11 @@
 internal import Archives
+internal import Definitions
 internal import GRPC
 internal import Messages
 internal import NIOCore
 internal import NIOPosix
 internal import Node
+internal import Queries
 internal import StateMachine
 internal import Units
 

@@ -3,6 +3,7 @@ internal import Messages
 internal import NIOCore
 internal import NIOPosix
 internal import Node
+internal import Queries
 internal import StateMachine
 internal import Units
 

@@ -1,6 +1,7 @@
 internal import DequeModule
 internal import Messages
 internal import Node
+internal import Queries
 internal import StateMachine
 
 /// Delivers new events to the node's subscribers that have read all earlier events. Each event is

@@ -1,3 +1,5 @@
+internal import Leader
+internal import Queries
 internal import StateMachine
 internal import Units
 

@@ -1,4 +1,5 @@
 internal import Messages
+internal import Queries
 internal import StateMachine
 
 /// Reports offsets without events to a subscriber.

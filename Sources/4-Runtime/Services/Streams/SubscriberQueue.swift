@@ -2,6 +2,7 @@ internal import DequeModule
 internal import GRPC
 internal import Messages
 internal import Node
+internal import Queries
 internal import StateMachine
 internal import Units
 

@@ -1,3 +1,4 @@
+internal import Definitions
 internal import MessageSchema
 internal import Messages
 internal import StateMachine

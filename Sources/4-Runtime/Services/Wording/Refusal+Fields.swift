@@ -1,4 +1,6 @@
+internal import Definitions
 internal import Messages
+internal import Queries
 internal import StateMachine
 
 /// The parts of the messages that depend on which field was rejected.

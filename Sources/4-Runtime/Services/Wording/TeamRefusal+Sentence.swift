@@ -1,3 +1,5 @@
+internal import Definitions
+internal import Queries
 internal import StateMachine
 
 extension TeamRefusal {

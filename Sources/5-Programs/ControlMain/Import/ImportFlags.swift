@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import Control
+internal import Definitions
 internal import JobImport
 internal import Messages
 internal import StateMachine

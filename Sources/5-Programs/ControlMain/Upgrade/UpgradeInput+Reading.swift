@@ -1,5 +1,7 @@
 internal import Control
+internal import Definitions
 internal import Messages
+internal import Queries
 internal import Recovery
 internal import Sandbox
 internal import StateMachine

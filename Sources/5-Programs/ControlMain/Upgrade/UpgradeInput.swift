@@ -1,4 +1,5 @@
 internal import Control
+internal import Definitions
 internal import Messages
 internal import StateMachine
 

@@ -1,6 +1,7 @@
 import Checkers
 import Cron
 import Messages
+import Queries
 import Replica
 import StateMachine
 import Units

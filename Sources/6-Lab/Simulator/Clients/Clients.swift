@@ -1,4 +1,5 @@
 public import Checkers
+import Leader
 import Messages
 import Replica
 import StateMachine

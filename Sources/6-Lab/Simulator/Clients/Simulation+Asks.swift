@@ -1,5 +1,7 @@
 import Checkers
+import Definitions
 import Messages
+import Queries
 import Raft
 import Replica
 import StateMachine

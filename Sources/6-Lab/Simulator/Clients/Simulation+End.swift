@@ -1,4 +1,6 @@
 import Checkers
+import Definitions
+import Queries
 import Raft
 import Replica
 import StateMachine

@@ -1,5 +1,7 @@
 import Checkers
+import Leader
 import Messages
+import Queries
 import Replica
 import StateMachine
 import Units

@@ -1,4 +1,5 @@
 import Messages
+import Queries
 import Replica
 import StateMachine
 import Units

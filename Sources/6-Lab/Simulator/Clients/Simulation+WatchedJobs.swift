@@ -1,4 +1,7 @@
+import Definitions
+import Leader
 import Messages
+import Queries
 import Replica
 import StateMachine
 import Units
@@ -44,16 +47,10 @@ extension Simulation {
       machine.answer(.getJob, GetJobRequest(job: $0), as: Job.self)
     }
     // The decision may be delayed, lost or repeated like any other request.
-    let decision = machine.decideAlerts(cluster: "simulated") { _ in nil }
+    if let decision = machine.alertDecisions { ask(decision, .freeze) }
     var decided = machine
-    if let decision {
-      ask(decision, .freeze)
-      var (batch, output) = (CommandBatch(), ApplyOutput())
-      batch.append(decision)
-      batch.stamp(time: machine.time + .microseconds(1), seed: 0, takesSmallStep: false)
-      decided.apply(
-        index: machine.index.next(), term: machine.term, batch: batch.bytes, into: &output)
-    }
+    decided.applyAlone(decided.diagnoseJobs())
+    decided.applyAlone(decided.alertDecisions)
     for job in jobs { checkHealth(of: job, among: jobs, in: machine, decided: decided) }
     if isHealed {
       // Remove the placement rules, because every execution has to end.
@@ -196,6 +193,16 @@ extension Simulation {
 }
 
 extension StateMachine {
+  fileprivate var alertDecisions: Command? { decideAlerts(cluster: "simulated") { _ in nil } }
+
+  fileprivate mutating func applyAlone(_ command: Command?) {
+    guard let command else { return }
+    var (batch, output) = (CommandBatch(), ApplyOutput())
+    batch.append(command)
+    batch.stamp(time: time + .microseconds(1), seed: 0, takesSmallStep: false)
+    apply(index: index.next(), term: term, batch: batch.bytes, into: &output)
+  }
+
   fileprivate func silences(ofJob job: String) -> [Silence] {
     answer(.listSilences, ListSilencesRequest(job: job), as: ListSilencesResponse.self)?.silences
       ?? []

@@ -1,4 +1,5 @@
 import Journal
+import Queries
 import Raft
 import Replica
 import StateMachine

@@ -1,6 +1,7 @@
 import Conversion
 import Journal
 import Messages
+import Queries
 import Raft
 import Replica
 import StateMachine
@@ -166,7 +167,7 @@ extension Simulation {
     _ machine: StateMachine, _ entries: [LogFollower.Entry], into store: inout SimulatedStore,
     _ configurations: [PlacedConfiguration]
   ) {
-    var converter = Converter(machine, cluster: "simulated")
+    var converter = Converter(machine)
     var changes: [Change] = []
     for entry in entries {
       var output = ApplyOutput(wantsAnswers: false)

@@ -1,5 +1,6 @@
 import Conversion
 import Messages
+import Queries
 import Raft
 import Replica
 import StateMachine
@@ -48,7 +49,7 @@ struct LogFollower {
       return ([], output)
     }
     if machine.needsConversion(toApply: batch) {
-      var converter = Converter(machine, cluster: "")
+      var converter = Converter(machine)
       converter.apply(index: entry.index, term: entry.term, batch: batch, into: &output)
       machine = converter.machine
     } else {

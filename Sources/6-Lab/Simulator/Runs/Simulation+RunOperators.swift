@@ -1,4 +1,5 @@
 import Messages
+import Queries
 import StateMachine
 import Units
 

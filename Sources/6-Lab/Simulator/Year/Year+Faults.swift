@@ -1,5 +1,6 @@
 import Checkers
 import Messages
+import Queries
 import StateMachine
 import Units
 

@@ -1,5 +1,7 @@
 import Checkers
+import Leader
 import Messages
+import Queries
 import Scheduler
 import StateMachine
 import Units
@@ -40,6 +42,7 @@ extension Year {
     }
     for _ in 0..<3 {
       if machine.needsTick(at: max(now, machine.time)) { apply(.tick, []) }
+      while let command = machine.diagnoseJobs() { apply(command) }
       let decision = machine.decideAlerts(cluster: "year") {
         node.answer(.listLogs, $0).flatMap { try? ListLogsResponse(decoding: $0) }
       }

@@ -1,4 +1,5 @@
 import Checkers
+import Leader
 import Messages
 import Scheduler
 import StateMachine

@@ -1,5 +1,7 @@
+import Definitions
 import JSONSchema
 import Messages
+import Queries
 import StateMachine
 import Units
 

@@ -1,7 +1,10 @@
+import Definitions
 import GRPC
+import Leader
 import Messages
 import NIOCore
 import NIOEmbedded
+import Queries
 import StateMachine
 import Units
 

@@ -1,3 +1,4 @@
+import Definitions
 public import Units
 
 /// The days of a calendar, parsed from lines such as `2027-12-24` and `12-24..01-02 Winter break`.

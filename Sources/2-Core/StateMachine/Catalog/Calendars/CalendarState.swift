@@ -1,13 +1,12 @@
+package import Definitions
 public import Messages
 public import Units
 
 /// A calendar: a set of days and windows that schedules share.
 public struct CalendarState: StoredResource, Hashable, Sendable {
-  static let keyKind = Keys.Kind.calendar
-  static let kind = Refusal.ResourceKind.calendar
+  package static let keyKind = Keys.Kind.calendar
+  package static let kind = Refusal.ResourceKind.calendar
   static let maxCount = 200
-  /// The maximum number of calendars that one schedule may use.
-  static let maxNamed = 8
 
   public internal(set) var id = RecordID.none
   public internal(set) var definition: Calendar
@@ -18,19 +17,19 @@ public struct CalendarState: StoredResource, Hashable, Sendable {
     (self.id, self.definition) = (id, definition)
   }
 
-  init?(_ id: RecordID, _ bytes: Bytes) {
+  package init?(_ id: RecordID, _ bytes: Bytes) {
     guard let stored = try? CalendarState(Calendar(decoding: bytes), id: id) else { return nil }
     self = stored
   }
 
   public var name: String { definition.name }
-  var version: UInt64 { definition.version }
+  package var version: UInt64 { definition.version }
 
-  var message: Calendar {
+  package var message: Calendar {
     var message = definition
     message.id = Rendering.text(id)
     return message
   }
 
-  func encoded() -> Bytes { definition.encoded() }
+  package func encoded() -> Bytes { definition.encoded() }
 }

@@ -1,3 +1,4 @@
+package import Definitions
 import Messages
 import Units
 
@@ -32,7 +33,7 @@ extension StateMachine {
       calendars.insert(calendar, &output)
       relink(calendar.name, changesTimes: true, &output)
     }
-    return answer(output) { calendar.message.encoded() }
+    return answer(.calendar(calendar), &output)
   }
 
   mutating func updateCalendar(
@@ -51,7 +52,7 @@ extension StateMachine {
       calendars.write(index, &output)
       relink(new.name, changesTimes: new.definition.times != old.definition.times, &output)
     }
-    return answer(output) { new.message.encoded() }
+    return answer(.calendar(new), &output)
   }
 
   mutating func deleteCalendar(
@@ -100,17 +101,17 @@ extension StateMachine {
 
   // MARK: The schedules that name one
 
-  func checkCalendars(of schedule: ScheduleState, _ field: String) throws(Refusal) {
+  package func checkCalendars(of schedule: ScheduleState, _ field: String) throws(Refusal) {
     for name in schedule.options.calendars where calendars.index(named: name) == nil {
       throw .unknownReference(field, kind: .calendar, name: name)
     }
   }
 
-  func calendars(of schedule: ScheduleState) -> [CalendarState] {
+  package func calendars(of schedule: ScheduleState) -> [CalendarState] {
     schedule.options.calendars.compactMap { calendars.index(named: $0) }.map { calendars[$0] }
   }
 
-  func scheduleIndexes(naming calendar: String) -> [Int] {
+  package func scheduleIndexes(naming calendar: String) -> [Int] {
     schedules.schedules.indices.filter {
       schedules[$0].storedOptions?.value.calendars.contains(calendar) == true
     }

@@ -1,3 +1,4 @@
+import Definitions
 public import Messages
 public import Units
 
@@ -74,12 +75,12 @@ extension StateMachine {
 
   // MARK: Views
 
-  func nextWindow(ofQueue name: String) -> TimeRange? {
+  package func nextWindow(ofQueue name: String) -> TimeRange? {
     guard let plan = windows.plans[name], plan.start < plan.end, time < plan.end else { return nil }
     return TimeRange(startTime: plan.start, endTime: plan.end)
   }
 
-  func waitingForWindow(ofQueue name: String) -> Waiting {
+  package func waitingForWindow(ofQueue name: String) -> Waiting {
     let (end, note) = (nextWindow(ofQueue: name)?.endTime, windows.plans[name]?.note ?? "")
     let detail =
       "queue '\(name)' is closed by an exclusion window" + (end.map { " until \($0)" } ?? "")

@@ -1,3 +1,4 @@
+import Definitions
 public import Units
 
 /// A queue's current or next exclusion window, as computed by the leader.

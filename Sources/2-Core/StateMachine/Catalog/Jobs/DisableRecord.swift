@@ -1,4 +1,5 @@
-import Messages
+import Definitions
+package import Messages
 public import Units
 
 /// Records who disabled a job or a module, when, and why. The job or module then stays disabled
@@ -10,7 +11,7 @@ public struct DisableRecord: Sendable, Hashable {
   public var note = ""
   public var since: Instant
   /// Whether the stop was declared permanent. The job's or module's own record stores this flag.
-  var isPermanent = false
+  package var isPermanent = false
 
   func write(to record: inout RecordWriter) {
     record.text(author)
@@ -31,5 +32,7 @@ public struct DisableRecord: Sendable, Hashable {
     since = record.time()
   }
 
-  var message: Pause { Pause(note: note, author: author, startTime: since, permanent: isPermanent) }
+  package var message: Pause {
+    Pause(note: note, author: author, startTime: since, permanent: isPermanent)
+  }
 }

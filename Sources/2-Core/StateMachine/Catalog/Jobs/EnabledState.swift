@@ -1,3 +1,5 @@
+import Definitions
+
 /// Whether a job or a schedule is enabled, and whether a job file may enable it by omission.
 enum EnabledState: UInt8, Hashable, Sendable {
   case disabled = 0

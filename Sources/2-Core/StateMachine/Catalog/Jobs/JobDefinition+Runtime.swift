@@ -1,17 +1,8 @@
+public import Definitions
 public import Messages
 import Units
 
 extension JobDefinition {
-  /// The runtime that a worker needs to call the handler, or nil if the handler is a program.
-  ///
-  /// It is stored, because only the bundle shows whether a `.ts` file is a script or a function.
-  var runtime: HandlerRuntime? {
-    guard HandlerFunction(named: handler) ?? HandlerFunction(defaultOf: handler) != nil else {
-      return nil
-    }
-    return HandlerRuntime(rawValue: message.runtime)
-  }
-
   /// The resource limits of an attempt, in the form that a lease carries.
   public var resourceLimits: ResourceLimits { Rendering.limits(limits) }
 
@@ -28,13 +19,6 @@ extension JobDefinition {
     if let parameters { lease.launch.orEmpty.parameterSchema = parameters.source }
   }
 
-  public var parameters: JobParameters? { message.parameters }
-
-  /// The job's steps as they were written.
-  public var definedSteps: [FlowStep] { message.steps }
-
-  public var listenerPattern: String? { policy.listener?.value.pattern }
-
   /// Makes the job run the files in the module's bundle, or the worker's own files if `module` is
   /// nil.
   mutating func useFiles(of module: ModuleState?) {
@@ -49,6 +33,27 @@ extension JobDefinition {
     job.runtime = function?.runtime.rawValue ?? ""
     resource = job.encoded()
   }
+
+  /// The message with all effective values filled in, including defaults, so that two definitions
+  /// can be compared.
+  package var effectiveMessage: Job {
+    var job = message
+    job.name = name
+    job.module = module
+    job.handler = handler
+    job.enabled = isEnabled
+    job.queue = queue
+    job.priority = UInt32(priority)
+    job.retry = RetryPolicy(
+      retries: attempts - 1, backoff: backoff.kind == .fixed ? .fixed : .exponential,
+      delay: backoff.initial, maxDelay: job.retry?.maxDelay ?? Backoff().cap,
+      jitterPercent: backoff.jitterPercent, multiplierPermille: job.retry?.multiplierPermille ?? 0,
+      lostLimit: job.retry?.lostLimit ?? 0, finalExitCodes: job.retry?.finalExitCodes ?? [],
+      onLost: job.needsMigration && policy.onLost != .fail ? .unspecified : policy.onLost)
+    job.timeouts.orEmpty.attempt = statedTimeout
+    if job.resources == nil, limits != AttemptLimits() { job.resources = resourceLimits }
+    return job
+  }
 }
 
 extension FlowStep {
@@ -60,7 +65,33 @@ extension FlowStep {
       ValueSource(parsing: input.value).flatMap(scope.value).map { Label(input.key, $0.plainText) }
     }
   }
+}
 
-  /// Whether the step's inputs take its item apart, so that the item is not its payload.
-  public var readsItem: Bool { inputs.contains { ValueSource(parsing: $0.value)?.field == .item } }
+extension Lease {
+  package mutating func describeProcess(of job: Job) {
+    resources = job.resources ?? resources
+    killGrace = job.timeouts?.killGrace ?? killGrace
+    (progressTimeout, logs) = (job.timeouts?.progress, job.logs)
+    (launch, secrets, masking) = (job.launch, job.secrets, job.masking)
+    if job.runsJavaScript, job.withEditionDefaults.exactIntegers == true {
+      launch.orEmpty.environment.append(Label("CARILLON_EXACT_INTEGERS", "1"))
+    }
+    if job.awaitWork == false, !job.module.isEmpty {
+      launch.orEmpty.environment.append(Label("CARILLON_AWAIT_WORK", "0"))
+    }
+    guard job.runsInShell, job.withEditionDefaults.stopOnError == true else { return }
+    if !job.needsMigration {
+      launch?.command = job.commandThatStopsOnError
+    } else if job.hasShellLines {
+      launch?.command = "set -e; " + job.command
+    }
+  }
+}
+
+extension Job {
+  var describesProcess: Bool {
+    var lease = Lease()
+    lease.describeProcess(of: self)
+    return lease != Lease()
+  }
 }

@@ -1,14 +1,15 @@
+package import Definitions
 import Messages
-import Units
+package import Units
 
 /// A change of a job's own name, or of the name of a job that its steps run.
-struct JobRename: Hashable, Sendable {
+package struct JobRename: Hashable, Sendable {
   /// Records with a lower id have the old name. It is `none` if the job of a step was renamed.
   var id: RecordID
   /// The first version that has the new name.
   var version: UInt64
   var old: String
-  var new: String
+  package var new: String
 
   static func write(_ renames: [JobRename], to record: inout RecordWriter) {
     record.number(renames.count)
@@ -29,7 +30,7 @@ struct JobRename: Hashable, Sendable {
 extension JobDefinition {
   /// Returns the definition of version `number` with the names that were changed after that version.
   /// - Parameter successor: the last name of a step's job, if that was renamed.
-  func following(
+  package func following(
     _ renames: [JobRename], after number: UInt64, successor: (String) -> String? = { _ in nil }
   ) -> JobDefinition {
     var (result, job, later) = (self, message, renames.filter { $0.version > number })
@@ -59,9 +60,9 @@ extension JobDefinition {
 }
 
 /// Resolves the job names in stored records, which a rename does not rewrite (decision 0084).
-struct RenamedJobs: Sendable {
+package struct RenamedJobs: Sendable {
   /// The last rename of each job, including deleted jobs.
-  private(set) var latest: [RecordID: JobRename] = [:]
+  package private(set) var latest: [RecordID: JobRename] = [:]
   private var former: [String: [(job: RecordID, records: Range<RecordID>)]] = [:]
 
   mutating func add(_ rename: JobRename, of job: RecordID) {
@@ -82,18 +83,18 @@ struct RenamedJobs: Sendable {
     former[name]?.first { $0.records.contains(record) }?.job
   }
 
-  func current(_ name: String, in record: RecordID) -> String {
+  package func current(_ name: String, in record: RecordID) -> String {
     job(named: name, in: record).flatMap { latest[$0]?.new } ?? name
   }
 
   /// Returns the current name of the first job that gave up `name` after a record was created.
-  func successor(of name: String, since record: RecordID) -> String? {
+  package func successor(of name: String, since record: RecordID) -> String? {
     let ends = former[name, default: []].map { (id: $0.records.upperBound, job: $0.job) }
     return ends.filter { $0.id >= record }.min { $0.id < $1.id }.flatMap { latest[$0.job]?.new }
   }
 
   /// Returns the archived members of a run with the current names of their jobs.
-  func current(_ members: [FlowMember], in run: RecordID) -> [FlowMember] {
+  package func current(_ members: [FlowMember], in run: RecordID) -> [FlowMember] {
     guard !latest.isEmpty else { return members }
     return members.map { old in
       var (member, id) = (old, max(old.execution, run))
@@ -107,13 +108,4 @@ struct RenamedJobs: Sendable {
       return member
     }
   }
-}
-
-/// A resource that prevents a rename, because it depends on the job's name.
-public enum RenameObstacle: UInt8, Hashable, Sendable, CaseIterable {
-  case manifest = 1
-  case binding, step, liveFlow, freeze, listener, consumer, alert, hold, operation
-  /// A set of jobs still has the old name.
-  case outdatedSet
-  case watched = 17
 }

@@ -1,22 +1,23 @@
-import Units
+import Definitions
+package import Units
 
 /// A job, with its newest definition, its counters and its service state.
-struct JobState: Sendable {
-  var id = RecordID.none
-  var name = ""
+package struct JobState: Sendable {
+  package var id = RecordID.none
+  package var name = ""
   /// The slot of the newest definition, or -1 if this slot of the job table is free.
-  var current: Int32 = -1
+  package var current: Int32 = -1
   /// The job's version, which increases with every change.
-  var number: UInt64 = 1
+  package var number: UInt64 = 1
   /// The version that introduced the newest definition, if only the job's schedule has changed
   /// since then.
   var definedAt: UInt64?
   /// Whether the job's versions are recorded. For a job from converted data, it is false until the
   /// first change.
-  var hasRevisions = false
-  var created = Instant.epoch
-  var updated = Instant.epoch
-  var creator = ""
+  package var hasRevisions = false
+  package var created = Instant.epoch
+  package var updated = Instant.epoch
+  package var creator = ""
   /// Nil unless a person with a narrowed role defined steps that run other jobs.
   var stepAuthor: Boxed<StepAuthor>?
   /// The authors of the newest definition's defaults, followed by those of its steps' payloads.
@@ -25,35 +26,35 @@ struct JobState: Sendable {
   var codeAuthor = ""
   /// The module that the job belongs to, if any. The waiting executions of such a job use its
   /// newest definition.
-  var module = RecordID.none
+  package var module = RecordID.none
   /// Whether a request, rather than the manifest, added the job to `module`. No deploy could
   /// recreate such a job, so it keeps its name and stays editable while the module is disabled.
   var isAttached = false
   /// The owner that a client set when it applied a set of jobs, or empty.
-  var owner = ""
+  package var owner = ""
   /// Empty unless the upgrade has changed the job, or guards one of its keys.
-  var migration: MigrationMarks = []
+  package var migration: MigrationMarks = []
   /// Oldest first.
-  var renames: [JobRename] = []
-  var deletion = Deletion.none
+  package var renames: [JobRename] = []
+  package var deletion = Deletion.none
   /// Whether a job file disabled the job, and no user has disabled it since.
-  var isDisabledByFile = false
+  package var isDisabledByFile = false
   /// Set if a user disabled the job. Nil if the job is enabled, or disabled only by its definition.
-  var disableRecord: DisableRecord?
+  package var disableRecord: DisableRecord?
   /// The last declaration of a job that its module's manifest now omits. When the job returns, it
   /// is used to distinguish manual changes from changes to the manifest.
-  var lastDeclaration: ModuleState.Handler?
+  var lastDeclaration: Manifest.Handler?
   /// The slots of all versions in memory, in no particular order. There are usually few.
-  var versions: [Int32] = []
-  var live = 0
-  var running = 0
+  package var versions: [Int32] = []
+  package var live = 0
+  package var running = 0
   /// The number of `live` executions that are hosts, items or command steps of a run. It is not stored.
   var liveParts = 0
   /// The number of references from fixed flows, which keep a deleted job. It is not stored.
   var pins = 0
   /// The ids of the job's schedules, sorted. The list is rebuilt from the schedules on loading.
-  var schedules: [RecordID] = []
-  var counts = JobCounts()
+  package var schedules: [RecordID] = []
+  package var counts = JobCounts()
   /// Whether the current entry changed `counts`.
   var isTouched = false
   /// The position of the job's last start within its entry. It is not stored, because it only
@@ -63,14 +64,14 @@ struct JobState: Sendable {
   /// stored.
   private(set) var keptTurn: ReadyIndex.LastStart?
   /// The limits of the newest definition. `JobTable` keeps them up to date.
-  var limits: JobLimits?
+  package var limits: JobLimits?
   /// Whether the job's rate limit, a hold or a full pool keeps all its executions from starting.
   var isGated = false
   /// Whether a freeze of selected jobs or modules covers the job. It is not stored.
   var isFrozen = false
 
   /// Whether the job is deleted or out of service, and what happens to its live executions.
-  enum Deletion: UInt8, Sendable, Hashable {
+  package enum Deletion: UInt8, Sendable, Hashable {
     case none = 0
     /// The job is deleted, but is kept until its last live execution has ended normally.
     case orphaning = 1
@@ -106,7 +107,7 @@ struct JobState: Sendable {
 
   /// Whether the job is out of service: either suspended, or deleted and kept for its last live
   /// executions.
-  var isDeleting: Bool { deletion != .none }
+  package var isDeleting: Bool { deletion != .none }
 
   /// Whether the job is out of service until its module restores it.
   var isSuspended: Bool { deletion == .moduleDisabled || deletion == .omitted }
@@ -119,10 +120,10 @@ struct JobState: Sendable {
 
   /// Whether the job is suspended and not in use. Only its module then knows about it,
   /// and its name is free.
-  var isHidden: Bool { isSuspended && !isInUse && !isAttached }
+  package var isHidden: Bool { isSuspended && !isInUse && !isAttached }
 
   /// Whether the job is in service, or attached to a disabled module.
-  var isEditable: Bool { deletion == .none || isAttached && deletion == .moduleDisabled }
+  package var isEditable: Bool { deletion == .none || isAttached && deletion == .moduleDisabled }
 
   /// Returns whether a manifest of this module created the job.
   func isDeclared(by module: RecordID) -> Bool {
@@ -248,7 +249,7 @@ struct JobState: Sendable {
       var disableRecord = DisableRecord(from: &record)
       disableRecord.isPermanent = service & permanentBit != 0
       if disableRecord.since != .epoch { job.disableRecord = disableRecord }
-      if !record.isAtEnd { job.lastDeclaration = ModuleState.Handler(from: &record) }
+      if !record.isAtEnd { job.lastDeclaration = Manifest.Handler(from: &record) }
       if !record.isAtEnd { job.lastDeclaration?.readSchedules(from: &record) }
     }
     return record.isDamaged ? nil : (job, definition)
@@ -256,15 +257,15 @@ struct JobState: Sendable {
 }
 
 /// Counters and statistics for a job's executions.
-struct JobCounts: Sendable, Hashable {
+package struct JobCounts: Sendable, Hashable {
   /// The number of ended executions, indexed by the raw value of the terminal state.
-  var ended: [UInt64] = Array(repeating: 0, count: 10)
-  var created: UInt64 = 0
-  var lastStarted = Instant.epoch
+  package var ended: [UInt64] = Array(repeating: 0, count: 10)
+  package var created: UInt64 = 0
+  package var lastStarted = Instant.epoch
   var lastEnded = Instant.epoch
-  var lastExecution = RecordID.none
-  var lastState: UInt8 = 0
-  var statistics = JobStatistics()
+  package var lastExecution = RecordID.none
+  package var lastState: UInt8 = 0
+  package var statistics = JobStatistics()
 
   func encoded() -> Bytes {
     var record = RecordWriter(capacity: 128)

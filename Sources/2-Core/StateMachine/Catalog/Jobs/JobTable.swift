@@ -1,12 +1,13 @@
-import Messages
-import Units
+package import Definitions
+package import Messages
+package import Units
 
 /// One version of a job's definition, with its ready executions. A version is kept while it is the
 /// newest or live executions use it.
-struct JobVersion: Sendable {
-  var job: Int32 = -1
-  var number: UInt64 = 0
-  var definition = JobDefinition() {
+package struct JobVersion: Sendable {
+  package var job: Int32 = -1
+  package var number: UInt64 = 0
+  package var definition = JobDefinition() {
     didSet {
       labels = nil
       runtime = definition.runtime
@@ -19,15 +20,15 @@ struct JobVersion: Sendable {
     }
   }
   /// Caches `definition.runtime`, which every grant reads.
-  private(set) var runtime: HandlerRuntime?
+  package private(set) var runtime: HandlerRuntime?
   /// The version's requirements, using the placement `movedTo` if that is set.
-  private(set) var requirements: Requirements?
+  package private(set) var requirements: Requirements?
   private var definedRequirements: Requirements?
   /// The placement in the definition.
-  private(set) var placement = Placement()
+  package private(set) var placement = Placement()
   /// The placement that the job was given after this version, if it differs. See `moveVersions`.
   private(set) var movedTo: Placement?
-  private(set) var runsAtBoot = false
+  package private(set) var runsAtBoot = false
   /// Whether the definition has process settings, so that it must be decoded for each lease.
   private(set) var describesProcess = false
   private(set) var limits: JobLimits?
@@ -37,7 +38,7 @@ struct JobVersion: Sendable {
   private(set) var runLimit = 0
   /// The indexed labels, decoded from the definition when the first execution needs them.
   fileprivate var labels: [DeclaredLabel]?
-  var queue: Int32 = -1
+  package var queue: Int32 = -1
   /// The version's groups in `JobTable.ready`, one for each queue in which it has ready executions.
   fileprivate(set) var groups: [Int32] = []
   /// The groups for suspects, and for executions that have their own placement, pool claims or keys.
@@ -45,7 +46,9 @@ struct JobVersion: Sendable {
   /// The number of live executions and fixed flows that use this version.
   var live = 0
 
-  var allGroups: [Int32] { placedGroups.isEmpty ? groups : groups + placedGroups.values.sorted() }
+  package var allGroups: [Int32] {
+    placedGroups.isEmpty ? groups : groups + placedGroups.values.sorted()
+  }
 
   mutating func move(to new: Placement) {
     movedTo = new.hasSameBytes(as: placement) ? nil : new
@@ -64,7 +67,7 @@ struct JobVersion: Sendable {
     return Requirements.of(definition.messageWithLimits, under: other)
   }
 
-  struct Destination: Hashable, Sendable {
+  package struct Destination: Hashable, Sendable {
     var queue: Int32
     var rule: PlacementRule?
     var claims: [PoolClaim]
@@ -83,19 +86,19 @@ struct JobVersion: Sendable {
 }
 
 /// The jobs, indexed by slot and by name, and their versions, indexed by slot.
-struct JobTable: Sendable {
-  private(set) var jobs: [JobState] = []
-  private(set) var versions: [JobVersion] = []
+package struct JobTable: Sendable {
+  package private(set) var jobs: [JobState] = []
+  package private(set) var versions: [JobVersion] = []
   private var freeJobs: [Int32] = []
   private var freeVersions: [Int32] = []
   private var names: [String: Int32] = [:]
   private var ids: [RecordID: Int32] = [:]
   /// The slots of all jobs, sorted by id. The scheduler and list queries visit jobs in this order.
-  private(set) var order: [Int32] = []
+  package private(set) var order: [Int32] = []
   /// The number of jobs that are `isUnlisted`.
-  private(set) var hiddenCount = 0
-  private(set) var ready = ReadyIndex()
-  var directory = JobDirectory()
+  package private(set) var hiddenCount = 0
+  package private(set) var ready = ReadyIndex()
+  package var directory = JobDirectory()
   /// Counts, by pool and job, the claims of the job's definition and of its waiting executions.
   private var claims: [String: [Int32: Int]] = [:]
   /// The jobs whose gates must be re-evaluated at the end of the entry.
@@ -110,17 +113,17 @@ struct JobTable: Sendable {
 
   init() {}
 
-  var count: Int { names.count }
+  package var count: Int { names.count }
 
-  func slot(named name: String) -> Int32? { names[name] }
-  func slot(of id: RecordID) -> Int32? { ids[id] }
+  package func slot(named name: String) -> Int32? { names[name] }
+  package func slot(of id: RecordID) -> Int32? { ids[id] }
 
   /// Looks up a job by its name or by the text form of its id.
-  func slot(nameOrID text: String) -> Int32? {
+  package func slot(nameOrID text: String) -> Int32? {
     slot(named: text) ?? RecordID(text: text).flatMap { ids[$0] }
   }
 
-  subscript(job slot: Int32) -> JobState {
+  package subscript(job slot: Int32) -> JobState {
     @inline(__always) _read { yield jobs[Int(slot)] }
     // Every change to a job goes through this accessor, so the index is never out of date.
     @inline(__always) _modify {
@@ -162,7 +165,7 @@ struct JobTable: Sendable {
   }
 
   /// Returns the jobs that have a claim on the pool, sorted by id.
-  func claimants(of pool: String) -> [Int32] {
+  package func claimants(of pool: String) -> [Int32] {
     claims[pool]?.keys.sorted { jobs[Int($0)].id < jobs[Int($1)].id } ?? []
   }
 
@@ -192,7 +195,7 @@ struct JobTable: Sendable {
     }
   }
 
-  subscript(version slot: Int32) -> JobVersion {
+  package subscript(version slot: Int32) -> JobVersion {
     @inline(__always) _read { yield versions[Int(slot)] }
     @inline(__always) _modify { yield &versions[Int(slot)] }
   }
@@ -300,7 +303,9 @@ struct JobTable: Sendable {
 
   /// Like `startingVersion(of:)`, but an execution whose placement rule is fixed keeps its version.
   @inline(__always)
-  func startingVersion(of version: Int32, _ rule: @autoclosure () -> PlacementRule?) -> Int32 {
+  package func startingVersion(of version: Int32, _ rule: @autoclosure () -> PlacementRule?)
+    -> Int32
+  {
     let starting = startingVersion(of: version)
     return starting == version || rule()?.fixed == nil ? starting : version
   }
@@ -370,7 +375,7 @@ struct JobTable: Sendable {
   func group(of live: LiveExecution) -> Int32? { group(live.version, live.queue, .init(live)) }
 
   /// Returns the number of executions ahead of a ready execution in its group.
-  func readyBefore(_ execution: LiveExecution, at slot: Int32) -> Int {
+  package func readyBefore(_ execution: LiveExecution, at slot: Int32) -> Int {
     guard let group = group(of: execution) else {
       return 0
     }
@@ -380,7 +385,7 @@ struct JobTable: Sendable {
 
   /// Returns the number of items that an execution would displace if it became ready with another
   /// priority.
-  func displaced(by execution: borrowing LiveExecution, priority: UInt8) -> Int {
+  package func displaced(by execution: borrowing LiveExecution, priority: UInt8) -> Int {
     let item = ReadyQueue.Item(due: execution.due, id: execution.id, slot: 0)
     guard let group = group(of: execution) else {
       return 0
@@ -393,7 +398,7 @@ struct JobTable: Sendable {
     return versions[Int(version)].groups.first { ready[group: $0].queue == queue }
   }
 
-  func kindName(
+  package func kindName(
     _ version: Int32, _ queue: Int32, _ rule: PlacementRule?, to own: JobVersion.Destination? = nil
   )
     -> ReadyIndex.KindName
@@ -442,7 +447,7 @@ struct JobTable: Sendable {
     }
   }
 
-  func version(_ number: UInt64, of job: Int32) -> Int32? {
+  package func version(_ number: UInt64, of job: Int32) -> Int32? {
     jobs[Int(job)].versions.first { versions[Int($0)].number == number }
   }
 }

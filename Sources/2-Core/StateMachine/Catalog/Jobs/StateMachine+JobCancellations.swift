@@ -1,3 +1,4 @@
+import Definitions
 import Units
 
 /// A deleted job whose live executions are being cancelled.

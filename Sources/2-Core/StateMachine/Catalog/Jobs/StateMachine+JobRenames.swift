@@ -1,3 +1,4 @@
+import Definitions
 package import Messages
 import Units
 
@@ -51,20 +52,7 @@ extension StateMachine {
         consumers.resources.write(index, &output)
       }
     }
-    return answer(output) {
-      var job = Rendering.job(self, slot)
-      job.name = new
-      job.warnings += changed.dropFirst().prefix(20).map {
-        "the rename also changes the steps of flow '\(jobs[job: $0].name)'"
-      }
-      let owners = Set(changed.map { jobs[job: $0].owner }).subtracting([""]).sorted()
-      job.warnings += owners.prefix(20).map {
-        "the files or code of owner '\($0)' cannot be applied until you change '\(old)' to '\(new)' there"
-      }
-      job.warnings.append(
-        "programs and job files that use the name '\(old)' must be changed to '\(new)'")
-      return job.encoded()
-    }
+    return answer(.renamedJob(changed: changed, old: old, new: new), &output)
   }
 
   /// Without this record, an old step or child would run the next job that takes a former name.
@@ -116,7 +104,7 @@ extension StateMachine {
   }
 
   /// Fails with the new name of a job that had this name, unless a visible job has it now.
-  func checkNotRenamed(_ name: String, _ visibility: Visibility) throws(Failure) {
+  package func checkNotRenamed(_ name: String, _ visibility: Visibility) throws(Failure) {
     let former = visibility.renamed.jobs(formerlyNamed: name)
       .last { jobs.slot(of: $0) != nil && visibility.shows(job: $0) }
     guard let former, let new = visibility.renamed.latest[former]?.new, new != name,

@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -8,7 +9,7 @@ extension StateMachine {
     guard let given = request.job else { throw .required("job") }
     let job = JobValidation.normalized(namingModule(given), at: version)
     var definition = try JobValidation.definition(job, at: version)
-    let schedule = try ScheduleValidation.ofJob(job, "job")
+    let schedule = try ScheduleState.ofJob(job, "job")
     if let refusal = refuse(new: definition) { throw refusal }
     try checkClaims(job.pools, "job.pools")
     try resolveModule(of: &definition, "job.module")
@@ -18,7 +19,7 @@ extension StateMachine {
     let slot = create(definition, principal: command.principal, &output)
     attachToModule(slot, &output)
     setDefaultSchedule(slot, schedule, principal: command.principal, &output)
-    return answer(output) { Rendering.job(self, slot).encoded() }
+    return answer(.job(slot), &output)
   }
 
   /// Returns the job with its module given by name, if the request gave the module's id.
@@ -89,7 +90,7 @@ extension StateMachine {
     // changes them.
     if merged.retry == before.retry { definition.backoff = old.backoff }
     if merged.resources == before.resources { definition.limits = old.limits }
-    let schedule = try ScheduleValidation.ofJob(merged, "job")
+    let schedule = try ScheduleState.ofJob(merged, "job")
     try checkClaims(merged.pools, "job.pools")
     try resolveModule(of: &definition, "job.module")
     let addsSchedule = schedule != nil && lacksDefaultSchedule(slot)
@@ -98,13 +99,10 @@ extension StateMachine {
       schedules: scheduleSet?.growth ?? (addsSchedule ? 1 : 0))
     try checkKeptKeys(in: definition, replacing: slot, naming: request.updateMask, "job")
     if merged.steps != before.steps { try checkSteps(of: [definition]) }
-    var warnings =
-      omissions(of: request, from: before, slot)
-      + Rendering.warnings(aboutMoving: slot, to: merged, in: self)
-    warnings += self.warnings(aboutKeysOf: slot, changingTo: merged)
-    if restored != nil, scheduleSet == nil {
-      warnings.append(Warning(.schedulesNotRestored, message: JobRevision.partialRollbackWarning))
-    }
+    let omitsSchedules = restored != nil && scheduleSet == nil
+    let warnings = warnings(
+      .jobUpdate(slot, request, before: before, after: merged, omitsSchedules: omitsSchedules),
+      output)
     if request.validateOnly {
       merged.codedWarnings += warnings
       return answer(output) { merged.encoded() }
@@ -120,35 +118,7 @@ extension StateMachine {
     } else if merged.schedule != before.schedule || merged.zone != before.zone {
       setDefaultSchedule(slot, schedule, principal: command.principal, &output)
     }
-    return answer(output) {
-      var job = Rendering.job(self, slot)
-      job.codedWarnings += warnings
-      return job.encoded()
-    }
-  }
-
-  /// Returns warnings about the side effects of omitting fields from a request that replaces the
-  /// whole job.
-  private func omissions(of request: UpdateJobRequest, from before: Job, _ slot: Int32) -> [Warning]
-  {
-    guard request.updateMask.isEmpty, let new = request.job else { return [] }
-    var warnings: [Warning] = []
-    if before.enabled == false, new.enabled == nil, !version.follows(.omissionKeepsDisabled) {
-      let record = jobs[job: slot].disableRecord
-      let author = record.map { $0.author.isEmpty ? "" : " by \($0.author)" } ?? ""
-      let note = record.map { $0.note.isEmpty ? "" : " (\($0.note))" } ?? ""
-      let text = Rendering.enabledByOmission("job", decision: author + note)
-      warnings.append(Warning(.enabledByOmission, message: text))
-    }
-    if !before.schedule.isEmpty, new.schedule.isEmpty {
-      let text =
-        """
-        this request deletes the schedule '\(before.schedule)', because it replaces the whole \
-        job and does not set 'schedule'
-        """
-      warnings.append(Warning(.scheduleDeletedByOmission, message: text))
-    }
-    return warnings
+    return answer(.job(slot, warnings: warnings), &output)
   }
 
   mutating func deleteJob(
@@ -205,7 +175,7 @@ extension StateMachine {
       slot, isEnabled, note: note, isPermanent: isPermanent, principal: command.principal, &output)
     noteCleanup(ofJob: slot)
     noteStop(isPermanent: isPermanent, &output)
-    return answer(output) { Rendering.job(self, slot).encoded() }
+    return answer(.job(slot), &output)
   }
 
   mutating func executeJob(
@@ -232,14 +202,7 @@ extension StateMachine {
     } else {
       try absorb(new, as: decision, isDryRun: request.validateOnly, &output)
     }
-    return answer(output) {
-      var execution = Rendering.live(self, id)
-      if let target = request.target { execution.warnings += warnings(about: target, of: new.job) }
-      execution.warnings += warnings(aboutOptionsOf: enqueue, job: new.job)
-      if decision.creates { execution.warnings += Rendering.unknownHosts(of: id, self) }
-      guard decision.disposition != .created else { return execution.encoded() }
-      (execution.job, execution.disposition) = (jobs[job: new.job].name, decision.disposition)
-      return visibility(for: command.principal).view(of: execution).encoded()
-    }
+    return answer(
+      .manualRun(id, job: new.job, enqueue, decision, principal: command.principal), &output)
   }
 }

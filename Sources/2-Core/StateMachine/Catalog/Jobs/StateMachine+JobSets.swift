@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -5,7 +6,7 @@ import Units
 /// in the set.
 extension StateMachine {
   /// The maximum number of jobs in one set.
-  static let maxJobs = 1_000
+  package static let maxJobs = 1_000
 
   mutating func applyJobs(
     _ request: ApplyJobsRequest, _ command: Invocation, _ output: inout ApplyOutput
@@ -82,22 +83,18 @@ extension StateMachine {
           let slot = jobs.slot(named: item.job)
         else { continue }
         response.items[index].after?.codedWarnings =
-          warnings(aboutStepsOf: slot) + job.codedWarnings.filter { $0.code != .stepJobMissing }
+          warnings(.steps(of: slot), output)
+          + job.codedWarnings.filter { $0.code != .stepJobMissing }
       }
     }
     let broken = warnings(
-      aboutRemoving: pruned, beside: plans.map(\.message.name), for: command.principal)
+      .removal(of: pruned, beside: plans.map(\.message.name), principal: command.principal), output)
     for slot in pruned {
       output.onProgress?()
-      var before = Rendering.job(self, slot)
-      if let warning = broken[slot] { before.codedWarnings.append(warning) }
+      var before = view(ofJob: slot, &output)
+      before.codedWarnings += broken.filter { $0.subjects.first == before.name }
       if case let count = orphans(of: slot), count > 0 {
-        let text = """
-          job '\(before.name)' has \(count) waiting \(count == 1 ? "execution" : "executions"), \
-          which only a worker with the handler '\(before.handler)' can run once the job is deleted: \
-          keep that handler until the work has ended, or keep the job
-          """
-        before.codedWarnings.append(Warning(.workOrphaned, about: before.name, message: text))
+        before.codedWarnings += warnings(.orphans(of: slot, count: count), output)
       }
       response.items.append(
         ApplyJobsResponse.Item(
@@ -208,7 +205,7 @@ extension StateMachine {
 
   private func plan(_ job: Job, restores: Bool, _ path: String) throws(Refusal) -> JobPlan {
     var definition = try JobValidation.definition(job, path, at: version)
-    let schedule = try ScheduleValidation.ofJob(job, path)
+    let schedule = try ScheduleState.ofJob(job, path)
     try resolveModule(of: &definition, "\(path).module")
     try checkClaims(job.pools, "\(path).pools")
     guard let slot = jobs.slot(named: job.name), !jobs[job: slot].isHidden else {
@@ -249,14 +246,14 @@ extension StateMachine {
         jobs[job: slot].isDisabledByFile = !plan.definition.isEnabled
         if !plan.definition.isEnabled { put(job: slot, &output) }
       }
-      item.after = Rendering.job(self, slot)
+      item.after = view(ofJob: slot, &output)
       return item
     }
     if let set = plan.scheduleSet {
       let old = jobs[version: jobs[job: slot].current].definition
       item.changedFields = plan.definition.differences(from: old) + set.changedFields
     } else {
-      item.before = Rendering.job(self, slot)
+      item.before = view(ofJob: slot, &output)
       item.changedFields = JobValidation.changed(
         Rendering.jobSource(self, slot), plan.message, at: version)
     }
@@ -267,27 +264,10 @@ extension StateMachine {
     if owner != oldOwner { item.changedFields.append("owner") }
     item.change = item.changedFields.isEmpty ? .unchanged : .updated
     item.after = plan.message
-    var effects =
-      Rendering.warnings(aboutMoving: slot, to: plan.message, in: self)
-      + warnings(aboutKeysOf: slot, changingTo: plan.message)
-    if item.changedFields.contains("edition"), plan.message.edition == nil,
-      let edition = Rendering.jobSource(self, slot).edition
-    {
-      let text = """
-        this removes the job's edition, and restores the earlier defaults: to keep it, add \
-        'edition: \(edition)' to the definition
-        """
-      effects.append(Warning(.editionRemoved, about: String(edition), message: text))
-    }
-    if plan.definition.isEnabled, let stop = jobs[job: slot].disableRecord,
-      !jobs[job: slot].isDisabledByFile, stop.author != principal
-    {
-      let text = """
-        'enabled: true' enables the job, although \(access.shownName(of: stop.author)) has disabled it: \
-        remove that key to keep such a stop
-        """
-      effects.append(Warning(.stopUndone, about: stop.author, message: text))
-    }
+    let effects = warnings(
+      .appliedJob(
+        slot, plan.message, isEnabled: plan.definition.isEnabled, changedFields: item.changedFields,
+        principal: principal), output)
     let restores = jobs[job: slot].deletion == .orphaning
     if restores {
       (item.change, item.changedFields) = (.created, plan.scheduleSet?.changedFields ?? [])
@@ -312,16 +292,12 @@ extension StateMachine {
       } else if item.changedFields.contains("schedule") || item.changedFields.contains("zone") {
         setDefaultSchedule(slot, plan.schedule, principal: principal, &output)
       }
-      item.after = Rendering.job(self, slot)
+      item.after = view(ofJob: slot, &output)
     }
     item.after?.codedWarnings += effects
     if !oldOwner.isEmpty, owner != oldOwner {
-      let text =
-        """
-        the owner of job '\(item.job)' changes from '\(oldOwner)' to '\(owner)', so a prune by \
-        the new owner can delete the job
-        """
-      item.after?.codedWarnings.append(Warning(.ownerChanged, about: oldOwner, message: text))
+      item.after?.codedWarnings += warnings(
+        .newOwner(job: item.job, old: oldOwner, new: owner), output)
     }
     return item
   }

@@ -1,11 +1,12 @@
+package import Definitions
 import Messages
-import Units
+package import Units
 
 extension StateMachine {
   // MARK: Finding
 
   /// Returns the slot of a job that is in service, given its name or id.
-  func job(_ text: String, _ field: @autoclosure () -> String) throws(Refusal) -> Int32 {
+  package func job(_ text: String, _ field: @autoclosure () -> String) throws(Refusal) -> Int32 {
     if text.isEmpty { throw .required(field()) }
     guard let slot = jobs.slot(nameOrID: text) else { throw .notFound(.job, name: text) }
     switch jobs[job: slot].deletion {
@@ -18,7 +19,7 @@ extension StateMachine {
   }
 
   /// Like `job`, but also finds a job that is attached to a disabled module.
-  func editableJob(_ text: String, _ field: String) throws(Refusal) -> Int32 {
+  package func editableJob(_ text: String, _ field: String) throws(Refusal) -> Int32 {
     if let slot = jobs.slot(nameOrID: text), jobs[job: slot].isEditable { return slot }
     return try job(text, field)
   }
@@ -31,7 +32,7 @@ extension StateMachine {
   }
 
   /// Returns the name of the job's module, or an empty string if it has none.
-  func moduleName(of job: Int32) -> String {
+  package func moduleName(of job: Int32) -> String {
     let id = jobs[job: job].module
     return modules.modules.first { id != .none && $0.id == id }?.name ?? ""
   }
@@ -65,7 +66,7 @@ extension StateMachine {
   /// Creates a job. The caller must have checked `refuse(new:)`.
   /// - Parameter oneOff: the id of a one-off command's job, which is deleted from the start.
   @discardableResult
-  mutating func create(
+  package mutating func create(
     _ definition: JobDefinition, module: RecordID = .none, owner: String = "",
     oneOff: RecordID? = nil,
     principal: String, _ output: inout ApplyOutput
@@ -290,6 +291,7 @@ extension StateMachine {
     jobs[job: slot].counts.statistics.history.deleteDays(of: id, &output)
     flows.leftOut.set([], of: id, &output)
     reports.update(id, &output) { $0 = ReportTable.Record() }
+    settleReviews(ofRemoved: slot, &output)
     closeAlerts(ofRemoved: slot, &output)
     removeWatch(of: id, &output)
     notificationState.watchdog.set(WatchdogTable.Record(), of: id, &output)

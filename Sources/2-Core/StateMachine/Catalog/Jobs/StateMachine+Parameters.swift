@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -90,18 +91,5 @@ extension JobParameters {
     let definitions = root.filter { ["$schema", "$defs", "definitions"].contains($0.key) }
     return Bytes(
       JSON.object(definitions + [JSON.Member("properties", .object(inherited))]).encoded.utf8)
-  }
-}
-
-extension LaunchCheck {
-  /// Checks the parameters against the job's other fields. `Services` has checked the schema itself.
-  static func parameters(of job: Job, _ field: String) throws(Refusal) {
-    guard let names = job.parameters?.names else { return }
-    if let name = job.variableNames.first(where: names.contains) {
-      throw .badLaunch(field, rule: .parameterIsVariable, text: name)
-    }
-    for step in job.steps where !step.runsJob && JobParameters.members(of: step.payload) == nil {
-      throw .badLaunch(field, rule: .stepPayloadHidesParameters, text: step.name)
-    }
   }
 }

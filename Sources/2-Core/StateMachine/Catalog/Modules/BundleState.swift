@@ -1,3 +1,4 @@
+import Definitions
 public import Units
 
 /// The upload state of a bundle: how much of it has been stored so far.

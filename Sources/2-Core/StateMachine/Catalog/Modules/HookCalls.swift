@@ -1,3 +1,4 @@
+import Definitions
 import Units
 
 /// The recent calls to routes that deduplicate their calls.

@@ -1,4 +1,4 @@
-import Messages
+import Definitions
 public import Units
 
 /// A replaced version of a module. Its manifest is kept in the store rather than in memory, and its
@@ -48,7 +48,7 @@ extension ModuleState {
   static let maxPast = 5
 
   /// The bundles of the current version and of the past ones.
-  var bundles: [ContentHash] { [bundle] + history.map(\.bundle) }
+  package var bundles: [ContentHash] { [bundle] + history.map(\.bundle) }
 }
 
 extension StateMachine {
@@ -92,39 +92,5 @@ extension StateMachine {
       output.put(Keys.key(.module, module.id), modules.modules[index].encoded())
     }
     dropBundle(unused.bundle, &output)
-  }
-
-  /// Builds the request that applies an earlier version of a module again.
-  func rollback(_ request: RollbackModuleRequest) -> QueryStep {
-    do throws(Refusal) {
-      let index = try moduleIndex(request.module)
-      try expect(request.expectedVersion, ofModule: index)
-      let module = modules.modules[index]
-      let wanted = request.moduleVersion
-      guard let past = module.history.first(where: { wanted.isEmpty || $0.release == wanted })
-      else {
-        throw .noModuleVersion(module.name, release: wanted)
-      }
-      let number = module.number
-      let migration = past.applied <= module.migrated ? manifestMigration(for: module) : nil
-      return .read(
-        [.get(Keys.key(.moduleVersion, module.id.rawValue, past.number))],
-        QueryRun { found in
-          guard let manifest = found.first?.first?.value else {
-            return .failure(
-              Failure(
-                .dataLoss, .internalError,
-                "the manifest of this module version is missing from the store"))
-          }
-          return .answer(
-            ApplyModuleRequest(
-              manifest: migration?.converted(manifest) ?? manifest,
-              bundle: past.bundle == .zero ? "" : past.bundle.description,
-              expectedVersion: number, validateOnly: request.validateOnly
-            ).encoded())
-        })
-    } catch {
-      return .refused(error)
-    }
   }
 }

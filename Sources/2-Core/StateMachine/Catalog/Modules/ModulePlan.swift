@@ -1,30 +1,31 @@
+package import Definitions
 import Messages
 import Units
 
 /// The changes that a manifest makes to the jobs and schedules of its module. The plan is complete
 /// before anything changes, so that a dry run reports exactly what an apply does.
-struct ModulePlan {
+package struct ModulePlan {
   typealias Change = ApplyModuleResponse.Change
 
   /// A handler or a listener. The plan keeps the manifest's order.
-  struct Item {
-    var definition: JobDefinition
+  package struct Item {
+    package var definition: JobDefinition
     /// The job's slot, or nil if the job is new.
-    var slot: Int32?
+    package var slot: Int32?
     /// Who disabled the job, if it stays disabled.
     var disableRecord: DisableRecord?
-    var schedules: [ScheduleChange] = []
+    package var schedules: [ScheduleChange] = []
     /// Set if the item is a listener.
-    var subscription: ModuleState.Subscription?
+    var subscription: Manifest.Subscription?
   }
 
   struct OmittedJob {
     var slot: Int32
     var disableRecord: DisableRecord?
-    var lastDeclaration: ModuleState.Handler?
+    var lastDeclaration: Manifest.Handler?
   }
 
-  enum ScheduleChange {
+  package enum ScheduleChange {
     /// Sets the expression and the zone of the schedule named `default`, as a job's `schedule`
     /// does.
     case setDefault(expression: String, zone: String)
@@ -32,7 +33,7 @@ struct ModulePlan {
     case set(ScheduleState)
     case remove(name: String)
 
-    var name: String {
+    package var name: String {
       switch self {
       case .setDefault: "default"
       case .set(let schedule): schedule.name
@@ -41,7 +42,7 @@ struct ModulePlan {
     }
   }
 
-  var items: [Item] = []
+  package var items: [Item] = []
   /// The module's jobs that the manifest omits.
   var omitted: [OmittedJob] = []
   var changes: [Change] = []
@@ -50,7 +51,7 @@ struct ModulePlan {
 extension StateMachine {
   /// Plans the changes that applying a module makes. `module` is the module after the apply, and
   /// `old` is the module as it was last applied.
-  func planRegistration(of module: ModuleState, since old: ModuleState) -> ModulePlan {
+  package func planRegistration(of module: ModuleState, since old: ModuleState) -> ModulePlan {
     var plan = ModulePlan()
     for handler in module.handlers {
       var item = planJob(handler.definition, module, old, &plan.changes)
@@ -95,7 +96,7 @@ extension StateMachine {
 
   /// Returns the job's declaration in the last manifest, or nil for a job that was deleted manually
   /// and will be recreated.
-  func lastDeclaration(of slot: Int32, in old: ModuleState) -> ModuleState.Handler? {
+  func lastDeclaration(of slot: Int32, in old: ModuleState) -> Manifest.Handler? {
     let job = jobs[job: slot]
     guard job.deletion == .none || job.isSuspended, version.follows(settled: .suspendedJobs) else {
       return nil

@@ -1,3 +1,4 @@
+public import Definitions
 public import Messages
 public import Units
 
@@ -18,15 +19,15 @@ public struct ModuleState: Sendable, Hashable {
   public internal(set) var release = ""
   public internal(set) var description = ""
   public internal(set) var bundle = ContentHash.zero
-  public internal(set) var handlers: [Handler] = []
+  public internal(set) var handlers: [Manifest.Handler] = []
   /// The manifest's listeners: event patterns, and the jobs that handle the events.
-  public internal(set) var subscriptions: [Subscription] = []
+  public internal(set) var subscriptions: [Manifest.Subscription] = []
   /// The names and descriptions of the events that the manifest declares.
   public internal(set) var emitters: [Label] = []
   /// One declaration for each of `emitters`. Empty if the manifest was applied before machine
   /// version 9.
-  var declarations: [EmitterDeclaration] = []
-  var routes: [ModuleRoute] = []
+  package var declarations: [EmitterDeclaration] = []
+  package var routes: [ModuleRoute] = []
   /// The jobs that the module last registered, in the manifest's order. They are suspended while
   /// the module is disabled.
   public internal(set) var jobs: [RecordID] = []
@@ -37,65 +38,13 @@ public struct ModuleState: Sendable, Hashable {
   public internal(set) var applied = Instant.epoch
   public internal(set) var appliedBy = ""
   /// When the module was migrated to machine version 13, or the epoch if it was created later.
-  var migrated = Instant.epoch
+  package var migrated = Instant.epoch
   /// Past versions, newest first.
   public internal(set) var history: [PastModule] = []
   /// The files in the bundle that run as scripts although their extensions are those of function
   /// handlers. Nil if all such files run as scripts, as in every module from an earlier machine
   /// version.
   public internal(set) var scripts: [String]?
-
-  /// A job of the manifest.
-  public struct Handler: Sendable, Hashable {
-    public var definition: JobDefinition
-    /// The expression of the schedule named `default`, or empty if there is none.
-    public var schedule: String
-    public var zone: String
-    /// The items of `schedules`. They are encoded separately from the handler.
-    public var schedules: [Schedule] = []
-
-    public init(definition: JobDefinition, schedule: String, zone: String) {
-      self.definition = definition
-      self.schedule = schedule
-      self.zone = zone
-    }
-
-    func write(to record: inout RecordWriter) {
-      definition.write(to: &record)
-      record.text(schedule)
-      record.text(zone)
-    }
-
-    init(from record: inout RecordReader) {
-      definition = JobDefinition(from: &record)
-      schedule = record.text()
-      zone = record.text()
-    }
-
-    func writeSchedules(to record: inout RecordWriter) {
-      record.number(schedules.count)
-      for schedule in schedules { record.blob(schedule.encoded()) }
-    }
-
-    mutating func readSchedules(from record: inout RecordReader) {
-      for _ in 0..<record.items() {
-        guard let schedule = try? Schedule(decoding: record.blob()) else { return record.fail() }
-        schedules.append(schedule)
-      }
-    }
-  }
-
-  /// A listener of the manifest.
-  public struct Subscription: Sendable, Hashable {
-    public var pattern: String
-    public var definition: JobDefinition
-    var options = ListenerOptions()
-
-    public init(pattern: String, definition: JobDefinition) {
-      self.pattern = pattern
-      self.definition = definition
-    }
-  }
 
   public init() {}
 
@@ -170,13 +119,13 @@ public struct ModuleState: Sendable, Hashable {
     description = record.text()
     bundle = record.content()
     for _ in 0..<record.items() {
-      var handler = Handler(from: &record)
+      var handler = Manifest.Handler(from: &record)
       if format >= 2 { handler.readSchedules(from: &record) }
       handlers.append(handler)
     }
     for _ in 0..<record.items() {
       subscriptions.append(
-        Subscription(pattern: record.text(), definition: JobDefinition(from: &record)))
+        Manifest.Subscription(pattern: record.text(), definition: JobDefinition(from: &record)))
     }
     emitters = record.labels()
     for _ in 0..<record.items() { jobs.append(record.id()) }
@@ -222,21 +171,21 @@ public struct ModuleState: Sendable, Hashable {
 }
 
 /// Modules sorted by id, and bundles sorted by hash. There are few of both, so lookups are linear.
-struct ModuleTable: Sendable {
-  var modules: [ModuleState] = []
-  var bundles: [BundleState] = []
+package struct ModuleTable: Sendable {
+  package var modules: [ModuleState] = []
+  package var bundles: [BundleState] = []
 
   init() {}
 
-  func index(ofName name: String) -> Int? { modules.firstIndex { $0.name == name } }
+  package func index(ofName name: String) -> Int? { modules.firstIndex { $0.name == name } }
 
   /// Looks for a name first and for an id second, because a name may look like another module's id.
-  func index(nameOrID text: String) -> Int? {
+  package func index(nameOrID text: String) -> Int? {
     index(ofName: text)
       ?? RecordID(text: text).flatMap { id in modules.firstIndex { $0.id == id } }
   }
 
-  func bundle(_ hash: ContentHash) -> Int? { bundles.firstIndex { $0.hash == hash } }
+  package func bundle(_ hash: ContentHash) -> Int? { bundles.firstIndex { $0.hash == hash } }
 
   mutating func put(_ bundle: BundleState) {
     if let index = self.bundle(bundle.hash) {

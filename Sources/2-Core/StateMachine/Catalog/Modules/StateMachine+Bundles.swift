@@ -1,5 +1,5 @@
-import Messages
-public import Units
+import Definitions
+import Units
 
 extension StateMachine {
   static let maxBundles = 1_000
@@ -18,7 +18,7 @@ extension StateMachine {
       throw .quota(.bundle, count: modules.bundles.count)
     }
     if bundle.isComplete || command.chunk < bundle.chunks {
-      return answer(output) { Rendering.uploaded(bundle) }
+      return answer(.bundle(bundle), &output)
     }
     guard command.chunk == bundle.chunks else {
       throw .chunkGap(chunks: bundle.chunks, given: command.chunk, received: bundle.size)
@@ -52,7 +52,7 @@ extension StateMachine {
     output.insert(Keys.bundleChunk(command.bundle, command.chunk), command.bytes)
     output.put(Keys.key(.bundle, command.bundle), bundle.encoded())
     modules.put(bundle)
-    return answer(output) { Rendering.uploaded(bundle) }
+    return answer(.bundle(bundle), &output)
   }
 
   /// The oldest upload that no module uses, if there are more such uploads than deploys in progress
@@ -80,76 +80,5 @@ extension StateMachine {
       !jobs.versions.contains(where: { $0.job >= 0 && $0.definition.bundle == hash })
     else { return }
     dropBundle(at: index, &output)
-  }
-
-  /// Whether the principal's workers may run code from the bundle, and may therefore download it.
-  public func mayDownload(_ hash: ContentHash, as principal: String) -> Bool {
-    let rights = access.rights(of: principal)
-    func servesModule(_ module: ModuleState) -> Bool {
-      module.bundles.contains(hash) && rights.has(.worker, over: AccessTarget(module: module.name))
-    }
-    func servesJob(_ job: JobDefinition) -> Bool {
-      job.bundle == hash
-        && rights.serves(queue: job.queue, module: job.module, handler: job.handler)
-    }
-    // An execution may run in a queue other than its job's queue.
-    func needsBundle(_ lease: RecordID) -> Bool {
-      executions.slot(of: lease).map { jobs[version: executions[$0].version].definition.bundle }
-        == hash
-    }
-    return rights.hasEverywhere(.worker) || modules.modules.contains(where: servesModule)
-      || allSessions.contains {
-        $0.principal == principal && $0.leases.contains(where: needsBundle)
-      }
-      || jobs.versions.contains { $0.job >= 0 && servesJob($0.definition) }
-  }
-
-  /// Returns the bytes of one chunk. The query body is the bundle's hash (32 bytes), followed by
-  /// the chunk number (big-endian u32).
-  func bundleChunk(_ body: Bytes) throws(Failure) -> QueryStep {
-    var reader = ByteReader(body.dropFirst(32))
-    // A 37th byte also allows reading the chunks of an incomplete bundle.
-    guard body.count == 36 || body.count == 37, let hash = ContentHash(bytes: body.prefix(32)),
-      let number = reader.bigEndian(UInt32.self)
-    else {
-      throw Failure(
-        .invalidArgument, .messageMalformed, "expected a bundle hash and a chunk number")
-    }
-    guard let index = modules.bundle(hash), modules.bundles[index].isComplete || body.count == 37
-    else {
-      throw Failure(
-        .notFound, .bundleUnknown, "bundle \(hash) does not exist or has not been fully uploaded")
-    }
-    guard number < modules.bundles[index].chunks else {
-      throw Failure(
-        .outOfRange, .fieldInvalid,
-        "the chunk number must be less than \(modules.bundles[index].chunks)")
-    }
-    let size = modules.bundles[index].size
-    return .read(
-      [.get(Keys.bundleChunk(hash, number))],
-      QueryRun { found in
-        guard let chunk = found.first?.first else {
-          return .failure(
-            Failure(.dataLoss, .bundleCorrupt, "a chunk of the bundle is missing from the store"))
-        }
-        return .answer(
-          DownloadBundleResponse(
-            size: size, offset: UInt64(number) * UInt64(BundleChunkCommand.chunkBytes),
-            data: chunk.value, crc32c: CRC32C(chunk.value).value
-          ).encoded())
-      })
-  }
-}
-
-extension Rendering {
-  static func bundle(_ state: BundleState) -> Bundle {
-    Bundle(
-      hash: state.hash.description, size: state.isComplete ? state.size : 0,
-      received: state.size, complete: state.isComplete, createTime: time(state.created))
-  }
-
-  static func uploaded(_ state: BundleState) -> Bytes {
-    UploadBundleResponse(bundle: bundle(state)).encoded()
   }
 }

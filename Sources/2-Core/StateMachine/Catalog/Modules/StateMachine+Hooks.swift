@@ -1,5 +1,6 @@
-public import Messages
-public import Units
+package import Definitions
+package import Messages
+import Units
 
 extension StateMachine {
   /// Publishes the event of a route, unless the route recognizes the call as a duplicate.
@@ -72,34 +73,6 @@ extension StateMachine {
     guard request.key.isEmpty else { throw .exclusive("key", other: "a signature") }
   }
 
-  /// Returns the route of a call and the name of its module, or nil if the route does not require
-  /// signatures.
-  public func signedRoute(of request: CallHookRequest) -> (module: String, route: Module.Route)? {
-    guard let module = modules.index(nameOrID: request.module).map({ modules.modules[$0] }),
-      let route = module.routes.first(where: { $0.name == request.route }), !route.secret.isEmpty
-    else { return nil }
-    return (module.name, route.message)
-  }
-
-  /// Returns the name of the event that a call would publish, so that its schema can be checked.
-  /// Returns nil if apply would reject the call.
-  public func eventName(of request: CallHookRequest) -> String? {
-    try? openRoute(request).route.event
-  }
-
-  /// Returns the headers that the event of a call would keep, and those that identify the call.
-  public func keptHeaders(of request: CallHookRequest, among headers: HookHeaders) -> [Label] {
-    // An earlier entry that is not applied yet may create or enable the route.
-    let route = modules.index(nameOrID: request.module).flatMap {
-      modules.modules[$0].routes.first { $0.name == request.route }
-    }
-    let whole = Set(route?.dedupHeaders ?? [])
-    return ModuleRoute.keptHeaders(route?.headers ?? []) { whole.contains($0) ? nil : headers[$0] }
-      + whole.sorted().compactMap { name in
-        headers[name].map { Label(name, $0.prefix(bytes: HookHeaders.maxBytes)) }
-      }
-  }
-
   /// The caller needs the route's role over the module, or over the event's name.
   func scope(of request: CallHookRequest) -> CommandScope {
     let module = modules.index(nameOrID: request.module).map { modules.modules[$0] }
@@ -112,15 +85,8 @@ extension StateMachine {
     ])
   }
 
-  /// Returns the sources of a module's events: its jobs and its routes.
-  func sources(ofModule name: String) -> [String] {
-    guard let module = modules.index(ofName: name).map({ modules.modules[$0] }) else { return [] }
-    return jobs.order.filter { jobs[job: $0].module == module.id }.map { jobs[job: $0].name }
-      + module.routes.map { "\(name)/\($0.name)" }
-  }
-
   /// Returns the route of a call, and throws if the route cannot accept the call.
-  private func openRoute(
+  package func openRoute(
     _ request: CallHookRequest
   ) throws(Refusal) -> (module: ModuleState, route: ModuleRoute) {
     let module = modules.modules[try moduleIndex(request.module)]
@@ -132,5 +98,43 @@ extension StateMachine {
       throw .tooLarge("payload", bytes: UInt64(request.payload.count), maximum: settings.eventLimit)
     }
     return (module, route)
+  }
+}
+
+extension ModuleRoute {
+  /// Returns a hash that is equal for a call and its duplicates, or nil if the route does not
+  /// deduplicate. If the call has none of the values, its message ID or its whole body is hashed,
+  /// because otherwise all such calls would be duplicates of the first.
+  func fingerprint(
+    of new: NewEvent, module: RecordID, version: UInt32, header: (String) -> String?
+  ) -> Hash128? {
+    guard dedupWindow > .zero else { return nil }
+    func value(_ source: String) -> Bytes {
+      guard let name = Self.header(in: source) else {
+        return Self.value(at: source, in: new.payload)
+      }
+      return Bytes((header(name.lowercased()) ?? "").utf8)
+    }
+    let values = dedupPointers.map(value)
+    var record = RecordWriter()
+    record.texts([name, event, new.key])
+    for value in values { record.hash(Hash128(of: value)) }
+    // A header beside pointers may be only the kind of the call, so it cannot replace their values.
+    let inBody = zip(dedupPointers, values).filter { Self.header(in: $0.0) == nil }.map { $0.1 }
+    let blanks = (version.follows(settled: .blankHookIDs) ? ["", "null", "\"\""] : [""]).map {
+      Bytes($0.utf8)
+    }
+    let isBlank = (inBody.isEmpty ? values : inBody).allSatisfy { blanks.contains($0) }
+    // Calls of different kinds may share the values. An equal body stays a duplicate whatever its
+    // kind, because no signature covers these headers.
+    for header in new.headers where !isBlank && HookHeaders.alwaysKept.contains(header.key) {
+      record.text(header.value)
+    }
+    // A missing value may be a misspelled pointer, and the others alone may not identify the call.
+    if isBlank || version.follows(settled: .partialHookIDs) && values.contains(where: \.isEmpty) {
+      let id = messageID.first.map(value) ?? []
+      record.hash(id.isEmpty ? Hash128(of: new.payload) : Hash128(of: id, seed: 1))
+    }
+    return Hash128(of: record.bytes, seed: module.rawValue)
   }
 }

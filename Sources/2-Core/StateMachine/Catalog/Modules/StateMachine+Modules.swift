@@ -1,15 +1,16 @@
+package import Definitions
 public import Messages
-import Units
+package import Units
 
 extension StateMachine {
   static let maxModules = 1_000
 
-  func moduleIndex(_ text: String) throws(Refusal) -> Int {
+  package func moduleIndex(_ text: String) throws(Refusal) -> Int {
     guard let index = modules.index(nameOrID: text) else { throw .notFound(.module, name: text) }
     return index
   }
 
-  func expect(_ version: UInt64, ofModule index: Int) throws(Refusal) {
+  package func expect(_ version: UInt64, ofModule index: Int) throws(Refusal) {
     let module = modules.modules[index]
     guard version == 0 || version == module.number else {
       throw .versionMismatch(.module, name: module.name, has: module.number, expected: version)
@@ -44,7 +45,6 @@ extension StateMachine {
       && old.scripts == module.scripts && enables == old.isEnabled
       && (!enables || hasJobs(of: module) || !version.follows(settled: .suspendedJobs))
     module.isEnabled = enables
-    var response = ApplyModuleResponse()
     let plan = isSame ? ModulePlan() : planRegistration(of: module, since: old)
     try checkLimits(of: plan, isEnabled: enables)
     try checkSteps(of: module.definitions, without: old.definitions.map(\.name))
@@ -57,19 +57,17 @@ extension StateMachine {
       try checkKeptKeys(in: item.definition, replacing: slot, "manifest/capabilities/\(path)")
     }
     // A disabled module has no registered jobs, so there are no changes to report.
-    if enables { response.changes = plan.changes }
-    response.changes += changesOfAttachedJobs(of: module)
-    let omitted = plan.omitted.map(\.slot)
-    let broken = warnings(
-      aboutRemoving: omitted, beside: module.definitions.map(\.name), for: command.principal)
-    response.codedWarnings += omitted.compactMap { broken[$0] }
+    let changes = (enables ? plan.changes : []) + changesOfAttachedJobs(of: module)
+    var warnings = warnings(
+      .removal(
+        of: plan.omitted.map(\.slot), beside: module.definitions.map(\.name),
+        principal: command.principal), output)
     for item in plan.items {
       guard let slot = item.slot else { continue }
-      response.codedWarnings += warnings(aboutKeysOf: slot, changingTo: item.definition.message)
+      warnings += self.warnings(.keys(of: slot, changingTo: item.definition.message), output)
     }
     if request.validateOnly {
-      response.module = Rendering.module(module)
-      return answer(output) { response.encoded() }
+      return answer(.appliedModule(module, changes: changes, warnings: warnings), &output)
     }
     if !isSame {
       if known == nil {
@@ -97,8 +95,7 @@ extension StateMachine {
       }
     }
     updateAttachedJobs(of: module, &output)
-    response.module = Rendering.module(module)
-    return answer(output) { response.encoded() }
+    return answer(.appliedModule(module, changes: changes, warnings: warnings), &output)
   }
 
   /// The maximum number of scripts in one bundle that have the file extension of a function
@@ -229,11 +226,7 @@ extension StateMachine {
     noteStop(isPermanent: disableRecord?.isPermanent == true, &output)
     changes += changesOfAttachedJobs(of: module)
     updateAttachedJobs(of: module, &output)
-    return answer(output) {
-      var answered = Rendering.module(module)
-      answered.changes = changes
-      return answered.encoded()
-    }
+    return answer(.switchedModule(module, changes: changes), &output)
   }
 
   mutating func deleteModule(
@@ -282,19 +275,19 @@ extension StateMachine {
 
 extension ModuleState {
   /// The definitions of all jobs that the module registers.
-  var definitions: [JobDefinition] {
+  package var definitions: [JobDefinition] {
     handlers.map(\.definition) + subscriptions.map(\.definition)
   }
 
   /// Returns the manifest's declaration of a job. A listener's job has no schedule.
-  func declaration(of job: String) -> Handler? {
+  func declaration(of job: String) -> Manifest.Handler? {
     handlers.first { $0.definition.name == job }
       ?? subscriptions.first { $0.definition.name == job }.map {
-        Handler(definition: $0.definition, schedule: "", zone: "")
+        Manifest.Handler(definition: $0.definition, schedule: "", zone: "")
       }
   }
 
-  mutating func apply(_ manifest: Manifest, bundle: ContentHash, bytes: Bytes) {
+  package mutating func apply(_ manifest: Manifest, bundle: ContentHash, bytes: Bytes) {
     name = manifest.name
     release = manifest.release
     description = manifest.description

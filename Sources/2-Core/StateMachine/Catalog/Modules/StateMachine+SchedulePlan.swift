@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -5,7 +6,7 @@ import Units
 /// manifest decides only the values that it has changed since its last apply.
 extension StateMachine {
   func planSchedules(
-    _ handler: ModuleState.Handler, _ item: inout ModulePlan.Item, _ old: ModuleState,
+    _ handler: Manifest.Handler, _ item: inout ModulePlan.Item, _ old: ModuleState,
     _ changes: inout [ModulePlan.Change]
   ) {
     let before = item.slot.flatMap { lastDeclaration(of: $0, in: old) }
@@ -43,7 +44,7 @@ extension StateMachine {
       declared, over: current, since: before ?? Schedule(zone: current.zone))
     // The merge can be invalid: for example, the manifest's end time may be before an operator's
     // start time.
-    if (try? ScheduleValidation.definition(merged, settings.forManifests, "")) == nil {
+    if (try? ScheduleState.definition(merged, settings.forManifests, "")) == nil {
       merged = declared
     }
     let wanted = definition(of: merged)
@@ -61,7 +62,7 @@ extension StateMachine {
   }
 
   private func definition(of declared: Schedule) -> ScheduleState {
-    guard let schedule = try? ScheduleValidation.definition(declared, settings.forManifests, "")
+    guard let schedule = try? ScheduleState.definition(declared, settings.forManifests, "")
     else {
       preconditionFailure(
         "schedule '\(declared.name)' passed the manifest's checks, but is not valid")
@@ -80,7 +81,7 @@ extension StateMachine {
   /// Plans the schedule defined by the keys `schedule` and `timezone`, which leave all its other
   /// fields to operators.
   private func planPlainSchedule(
-    _ handler: ModuleState.Handler, since declared: ModuleState.Handler?,
+    _ handler: Manifest.Handler, since declared: Manifest.Handler?,
     _ item: inout ModulePlan.Item, _ changes: inout [ModulePlan.Change]
   ) {
     let wanted = ModulePlan.ScheduleChange.setDefault(
@@ -130,12 +131,22 @@ extension StateMachine {
   }
 }
 
-extension ModuleState.Handler {
+extension Manifest.Handler {
   /// Returns the named schedule, in whichever of the two forms the manifest declares it.
   fileprivate func schedule(_ name: String) -> Schedule? {
     if name == "default", !schedule.isEmpty {
       return Schedule(name: name, timing: .cron(schedule), zone: zone == "UTC" ? "" : zone)
     }
     return schedules.first { $0.name == name }
+  }
+}
+
+extension MachineSettings {
+  /// The settings without the payload limit, which `checkLimits(of:)` applies to the plan as a
+  /// whole.
+  var forManifests: MachineSettings {
+    var settings = self
+    settings.payloadLimit = .max
+    return settings
   }
 }

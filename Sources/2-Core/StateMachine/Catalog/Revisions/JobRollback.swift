@@ -1,10 +1,11 @@
-import Messages
-import Units
+import Definitions
+package import Messages
+package import Units
 
 /// The body of a rollback: an `UpdateJobRequest` whose job has the id and the number of the restored
 /// version. The leader builds it from the store. Because it is an update, every check of updates
 /// applies to it. The schedules follow in a field that the API does not define.
-struct JobRollback {
+package struct JobRollback {
   let update: UpdateJobRequest
   /// The schedules to restore, or nil if only the job's `schedule` and `zone` are known.
   var schedules: [ScheduleState]? { extras.schedules }
@@ -25,7 +26,7 @@ struct JobRollback {
       .filter { !kept.contains($0) }
   }
 
-  init(to revision: RevisionRecord, _ request: RollbackJobRequest, at version: UInt32) {
+  package init(to revision: RevisionRecord, _ request: RollbackJobRequest, at version: UInt32) {
     var snapshot = revision.snapshot
     if snapshot.schedules != nil { snapshot.schedule = nil }
     extras = snapshot
@@ -45,7 +46,7 @@ struct JobRollback {
     extras.definition.isEnabled = update.job?.enabled ?? true
   }
 
-  func encoded() -> Bytes {
+  package func encoded() -> Bytes {
     var (body, record) = (update.encoded(), RecordWriter())
     extras.writeSchedules(to: &record)
     if schedules != nil { body.appendField(Self.extrasField, content: record.bytes[...]) }
@@ -63,7 +64,7 @@ struct JobRollback {
 
 extension RevisionRecord {
   /// Completes the version's schedules from what the `later` versions, newest first, know about them.
-  mutating func prepareSchedules(current: JobSnapshot, later: [RevisionRecord]) {
+  package mutating func prepareSchedules(current: JobSnapshot, later: [RevisionRecord]) {
     // No rollback could bring back schedules that are not recorded, so they are left alone.
     guard let present = current.schedules else {
       snapshot.schedules = nil
@@ -81,18 +82,6 @@ extension RevisionRecord {
 }
 
 extension StateMachine {
-  /// Builds the body of a rollback.
-  func planRollback(_ request: RollbackJobRequest, _ visibility: Visibility) throws(Refusal)
-    -> QueryStep
-  {
-    guard shows(job: request.job, to: visibility) else { throw .notFound(.job, name: request.job) }
-    _ = try editableJob(request.job, "job")
-    return try readRevision(request.version, of: request.job, visibility) {
-      [version] revision, _, _ in
-      JobRollback(to: revision, request, at: version).encoded()
-    }
-  }
-
   mutating func rollbackJob(_ command: Invocation, _ output: inout ApplyOutput) throws(Refusal)
     -> CommandOutcome
   {
@@ -122,7 +111,7 @@ extension StateMachine {
     var wanted: [WantedSchedule] = []
     for state in recorded {
       let path = "schedules.\(state.name)"
-      _ = try ScheduleValidation.definition(Rendering.definition(of: state), settings, path)
+      _ = try ScheduleState.definition(Rendering.definition(of: state), settings, path)
       var new = state.replacing(schedule(named: state.name, ofJob: slot))
       if new.isPaused { new.pausedSince = time }
       if new.pausedUntil != .epoch { new.pausedUntil = max(new.pausedUntil, time) }

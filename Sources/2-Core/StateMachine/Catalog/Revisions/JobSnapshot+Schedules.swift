@@ -1,4 +1,5 @@
-import Messages
+import Definitions
+package import Messages
 import Units
 
 /// Makes all schedules of a job part of its versions.
@@ -6,7 +7,7 @@ extension JobSnapshot {
   /// Every change copies all schedules of its job, so larger sets are not recorded.
   static let (maxSchedules, maxScheduleBytes) = (100, 256 << 10)
 
-  func changes(since old: JobSnapshot) -> [FieldChange] {
+  package func changes(since old: JobSnapshot) -> [FieldChange] {
     guard let before = old.schedules, let schedules else {
       return effective.changes(since: old.effective)
     }
@@ -15,7 +16,7 @@ extension JobSnapshot {
   }
 
   /// Returns the result of a rollback from this version to `old`.
-  func restoring(_ old: JobSnapshot) -> JobSnapshot {
+  package func restoring(_ old: JobSnapshot) -> JobSnapshot {
     var result = old
     (result.owner, result.definition.bundle) = (owner, definition.bundle)
     result.definition.isEnabled = enabledState.restoring(old.enabledState) == .enabled
@@ -73,7 +74,7 @@ extension ScheduleState {
 
 extension StateMachine {
   /// Returns the job's newest version, with its schedules if they are within the limits.
-  func fullSnapshot(ofJob slot: Int32) -> JobSnapshot {
+  package func fullSnapshot(ofJob slot: Int32) -> JobSnapshot {
     var full = snapshot(ofJob: slot)
     let ids = jobs[job: slot].schedules
     guard version.follows(settled: .jobUnits), ids.count <= JobSnapshot.maxSchedules else {

@@ -1,55 +1,38 @@
+package import Definitions
 import Messages
-import Units
+package import Units
 
 /// The stored job versions that a requeue with `keep_definition` runs. The leader reads them, and
 /// adds them to the end of the command.
-struct KeptDefinitions: Hashable, Sendable {
-  struct Item: Hashable, Sendable {
-    var job: RecordID
-    var number: UInt64
-    var definition: JobDefinition
+package struct KeptDefinitions: Hashable, Sendable {
+  package struct Item: Hashable, Sendable {
+    package var job: RecordID
+    package var number: UInt64
+    package var definition: JobDefinition
     /// See `RevisionRecord.namedAt`.
-    var namedAt = RecordID.none
+    package var namedAt = RecordID.none
+
+    package init(
+      job: RecordID, number: UInt64, definition: JobDefinition, namedAt: RecordID = RecordID.none
+    ) {
+      self.job = job
+      self.number = number
+      self.definition = definition
+      self.namedAt = namedAt
+    }
   }
 
   /// The approximate limit on the size of the definitions in one command.
-  static let maxBytes = 2 << 20
+  package static let maxBytes = 2 << 20
 
-  private(set) var items: [Item] = []
+  package var items: [Item] = []
 
   var isEmpty: Bool { items.isEmpty }
 
-  init() {}
+  package init() {}
 
   subscript(job: RecordID, number: UInt64) -> Item? {
     items.first { $0.job == job && $0.number == number }
-  }
-
-  /// Reads the wanted versions in order, until their size reaches the limit. `next` also receives the
-  /// number of elements of `wanted` that were covered.
-  static func read(
-    _ wanted: [(job: RecordID, number: UInt64)],
-    then next: @escaping @Sendable (KeptDefinitions, Int) -> QueryStep
-  ) -> QueryStep {
-    var seen: Set<Bytes> = []
-    let distinct = wanted.enumerated().map {
-      (index: $0, key: RevisionRecord.key($1.job, $1.number))
-    }
-    .filter { seen.insert($0.key).inserted }
-    return .read(distinct.map { StoreRead.get($0.key) }[...], perRound: 100) { found in
-      var (kept, bytes) = (KeptDefinitions(), 0)
-      for (item, records) in zip(distinct, found) {
-        guard let revision = RevisionRecord(records.first) else { continue }
-        guard bytes < maxBytes else { return next(kept, item.index) }
-        let definition = revision.snapshot.definition
-        bytes += definition.resource.count + definition.config.count
-        kept.items.append(
-          Item(
-            job: revision.job, number: revision.number, definition: definition,
-            namedAt: revision.namedAt))
-      }
-      return next(kept, wanted.count)
-    }
   }
 
   func write(to record: inout RecordWriter) {
@@ -81,51 +64,6 @@ struct KeptDefinitions: Hashable, Sendable {
 /// The old version decides what runs and where. The job's newest version still decides whether and
 /// when it may start: its queue, approval, deduplication and limits.
 extension StateMachine {
-  /// Adds the definitions to an encoded `RequeueCommand`.
-  func addKeptDefinitions(to body: Bytes) -> QueryStep {
-    guard let command = RequeueCommand(body[...]), let options = command.options else {
-      return .answer(body)
-    }
-    let wanted = zip(command.sources, options.origins).map { (job: $0.job, number: $1.jobVersion) }
-    return KeptDefinitions.read(wanted) { kept, count in
-      guard count == wanted.count else {
-        return .failure(
-          .field(
-            "selection.ids", .payloadTooLarge,
-            """
-            the job definitions of these executions are too large for one request: requeue at most \
-            \(count) of them at a time, or select them with a filter
-            """))
-      }
-      var command = command
-      command.options?.definitions = kept
-      return .answer(command.encoded())
-    }
-  }
-
-  /// Adds the versions that ran, and their definitions, to an encoded step of a requeue operation.
-  static func addKeptDefinitions(toStep body: Bytes) -> QueryStep {
-    guard let step = OperationStepCommand(body[...]) else { return .answer(body) }
-    let reads = step.requeues.map { StoreRead.get(Keys.key(.finished, $0.source.execution)) }
-    return .read(reads[...], perRound: 250) { found in
-      var step = step
-      for (index, records) in found.enumerated() {
-        let ran = records.first.flatMap { FinishedExecution($0.value) }?.context?.version
-        if let ran { step.requeues[index].jobVersion = ran }
-      }
-      return KeptDefinitions.read(step.requeues.map { ($0.source.job, $0.jobVersion) }) {
-        [step] kept, count in
-        var step = step
-        step.definitions = kept
-        if count < step.requeues.count {
-          step.requeues.removeSubrange(count...)
-          (step.last, step.isFinal) = (step.requeues[count - 1].source.execution, false)
-        }
-        return .answer(step.encoded())
-      }
-    }
-  }
-
   /// Returns the version that the command's source at `index` must run, or nil for the newest.
   func keptVersion(at index: Int, of command: RequeueCommand, job: Int32, for principal: String)
     throws(Refusal) -> KeptDefinitions.Item?
@@ -199,5 +137,18 @@ extension StateMachine {
     put(oldVersion: slot, &output)
     output.delete(VersionUse.end.key(kept.job, kept.number))
     return slot
+  }
+}
+
+/// A version that is no longer among its job's newest, or whose job has been removed.
+package struct ExpiredVersion: Hashable, Sendable {
+  package var job: RecordID
+  package var number: UInt64
+
+  var key: Bytes { Keys.key(.expiredVersion, job.rawValue, number) }
+
+  package init(job: RecordID, number: UInt64) {
+    self.job = job
+    self.number = number
   }
 }

@@ -1,15 +1,16 @@
-import Messages
-import Units
+package import Definitions
+package import Messages
+package import Units
 
 /// Everything that one version of a job consists of.
-struct JobSnapshot: Hashable, Sendable {
-  var definition: JobDefinition
+package struct JobSnapshot: Hashable, Sendable {
+  package var definition: JobDefinition
   /// The expression and the zone of the schedule named `default`, or nil if there is none.
   var schedule: Timing?
   var owner = ""
   var isDisabledByFile = false
   /// All of the job's schedules, or nil if they are not recorded.
-  var schedules: [ScheduleState]?
+  package var schedules: [ScheduleState]?
 
   struct Timing: Hashable, Sendable {
     var expression: String
@@ -29,7 +30,7 @@ struct JobSnapshot: Hashable, Sendable {
 
   /// The job with its defaults filled in, so that two versions differ only where they behave
   /// differently.
-  var effective: Job {
+  package var effective: Job {
     var job = definition.effectiveMessage
     setTiming(of: &job)
     job.bundle = definition.bundle == .zero ? "" : definition.bundle.description
@@ -62,41 +63,34 @@ extension JobSnapshot {
 
 /// The stored form of one version of a job. It includes the previous version, so that its changes
 /// can still be shown after retention has removed that version.
-struct RevisionRecord: Sendable {
+package struct RevisionRecord: Sendable {
   /// The number of a job's newest versions that are kept even if no execution uses them.
   static let keptCount: UInt64 = 20
 
-  var job: RecordID
-  var number: UInt64
+  package var job: RecordID
+  package var number: UInt64
   /// The epoch if the time is unknown.
-  var time = Instant.epoch
-  var author = ""
+  package var time = Instant.epoch
+  package var author = ""
   var cause = JobRevision.Cause.unspecified
   var restored: UInt64 = 0
   var commit = ""
   /// Renames with a lower id came before this version. It is `none` if no job had been renamed.
-  var namedAt = RecordID.none
-  var snapshot: JobSnapshot
+  package var namedAt = RecordID.none
+  package var snapshot: JobSnapshot
   var previous: JobSnapshot?
 
-  static func key(_ job: RecordID, _ number: UInt64) -> Bytes {
+  package static func key(_ job: RecordID, _ number: UInt64) -> Bytes {
     Keys.key(.jobRevision, job.rawValue, number)
   }
 
-  /// Reads the versions of a job in `numbers`, newest first.
-  static func scan(_ job: RecordID, _ numbers: Range<UInt64>, limit: Int) -> StoreRead {
-    .scan(
-      Keys.Range(lower: key(job, numbers.lowerBound), upper: key(job, numbers.upperBound)),
-      reversed: true, limit: limit, bytes: maxScannedBytes)
-  }
+  package static let maxScannedBytes = 2 << 20
 
-  static let maxScannedBytes = 2 << 20
-
-  var changes: [FieldChange] {
+  package var changes: [FieldChange] {
     previous.map { snapshot.changes(since: $0) } ?? []
   }
 
-  var message: JobRevision {
+  package var message: JobRevision {
     JobRevision(
       version: number, createTime: Rendering.time(time), author: author, cause: cause,
       restoredVersion: restored, changes: changes, schedulesRecorded: snapshot.schedules != nil,
@@ -123,7 +117,7 @@ struct RevisionRecord: Sendable {
 }
 
 extension RevisionRecord {
-  init?(_ stored: StoreRecord?) {
+  package init?(_ stored: StoreRecord?) {
     guard let stored, let job = Keys.id(stored.key), let number = Keys.secondID(stored.key) else {
       return nil
     }
@@ -145,12 +139,12 @@ extension RevisionRecord {
 
 /// The range of ids that contains every execution that has used a version of a job. Each bound is a
 /// record of its own, because apply writes them at different times and cannot read the first again.
-enum VersionUse: UInt8 {
+package enum VersionUse: UInt8 {
   case start = 0
   /// Absent while the version is in memory.
   case end = 1
 
-  static func keys(_ job: RecordID, _ number: UInt64) -> Keys.Range {
+  package static func keys(_ job: RecordID, _ number: UInt64) -> Keys.Range {
     Keys.starting(with: Keys.key(.versionUse, job.rawValue, number))
   }
 
@@ -164,7 +158,7 @@ enum VersionUse: UInt8 {
     output.put(key(job, number), record.bytes)
   }
 
-  func bound(in records: [StoreRecord]) -> RecordID? {
+  package func bound(in records: [StoreRecord]) -> RecordID? {
     records.first { $0.key.last == rawValue }.map {
       var record = RecordReader($0.value)
       return record.id()

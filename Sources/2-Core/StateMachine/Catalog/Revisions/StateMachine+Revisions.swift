@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -76,7 +77,7 @@ extension StateMachine {
   // MARK: Versions from before machine version 10
 
   /// Returns a version that is in memory, with as much of its origin as the job's state shows.
-  func revision(inMemory slot: Int32) -> RevisionRecord {
+  package func revision(inMemory slot: Int32) -> RevisionRecord {
     let (job, number) = (jobs[version: slot].job, jobs[version: slot].number)
     var revision = RevisionRecord(
       job: jobs[job: job].id, number: number, snapshot: snapshot(ofJob: job))
@@ -164,6 +165,13 @@ extension StateMachine {
     output.delete(VersionUse.start.key(item.job, item.number))
     output.delete(VersionUse.end.key(item.job, item.number))
     output.delete(item.key)
+  }
+
+  /// Returns the job's newest version if only its schedule has changed since version `number`.
+  package func newestVersion(of job: Int32, ifDefinedAs number: UInt64) -> Int32? {
+    let newest = jobs[job: job].number
+    return (jobs[job: job].definedAt ?? newest) <= number && number <= newest
+      ? jobs[job: job].current : nil
   }
 }
 

@@ -1,3 +1,4 @@
+import Definitions
 public import Units
 
 /// Decides whether to run or skip one scheduled time of a schedule, or a range of missed times.

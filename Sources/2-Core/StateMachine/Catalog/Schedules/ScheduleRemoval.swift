@@ -1,3 +1,4 @@
+import Definitions
 import Units
 
 /// The schedules of a deleted job. They stop firing at once, but their records are deleted over

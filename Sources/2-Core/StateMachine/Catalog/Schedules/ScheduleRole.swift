@@ -1,7 +1,8 @@
+import Definitions
 public import Units
 
 /// How a live execution affects the overlap policy of its schedule.
-enum ScheduleRole: UInt8, Hashable, Sendable {
+package enum ScheduleRole: UInt8, Hashable, Sendable {
   /// A scheduled or triggered run. The overlap policy decides what happens to the next scheduled
   /// run.
   case own = 0
@@ -16,8 +17,8 @@ enum ScheduleRole: UInt8, Hashable, Sendable {
   /// the next scheduled run, which never ends it.
   case requeue = 4
 
-  var isRegular: Bool { self == .own || self == .delayed }
-  var isBackfill: Bool { self == .backfill || self == .parallelBackfill }
+  package var isRegular: Bool { self == .own || self == .delayed }
+  package var isBackfill: Bool { self == .backfill || self == .parallelBackfill }
 }
 
 extension StateMachine {
@@ -53,7 +54,7 @@ extension StateMachine {
   }
 
   /// Returns the execution whose turn it is among those of a schedule, which may have been deleted.
-  func occupant(ofSchedule id: RecordID) -> RecordID? {
+  package func occupant(ofSchedule id: RecordID) -> RecordID? {
     if let index = schedules.index(of: id) { return occupant(of: index)?.id }
     return schedules.orphans[id]?.first { parentExecution(of: $0)?.role != .parallelBackfill }
   }

@@ -1,10 +1,11 @@
-import Messages
+import Definitions
+package import Messages
 import Units
 
 /// The validated changes that give a job exactly the schedules of a file or of an earlier version.
-struct ScheduleSetPlan {
+package struct ScheduleSetPlan {
   /// The maximum number of schedules that one command sets, and the maximum that it removes from a job.
-  static let maxSchedules = 5_000
+  package static let maxSchedules = 5_000
 
   var written: [ScheduleState] = []
   var removed: [String] = []
@@ -19,7 +20,7 @@ struct ScheduleSetPlan {
 extension StateMachine {
   typealias WantedSchedule = (state: ScheduleState, path: String)
 
-  func schedule(named name: String, ofJob slot: Int32?) -> ScheduleState? {
+  package func schedule(named name: String, ofJob slot: Int32?) -> ScheduleState? {
     slot.flatMap { scheduleIndex(of: $0, name) }.map { schedules[$0] }
   }
 
@@ -40,7 +41,7 @@ extension StateMachine {
       guard wanted[message.job] != nil else {
         throw .unknownReference("\(path).job", kind: .job, name: message.job)
       }
-      var state = try ScheduleValidation.definition(message, settings, path)
+      var state = try ScheduleState.definition(message, settings, path)
       let slot = jobs.slot(named: message.job).flatMap { jobs[job: $0].isHidden ? nil : $0 }
       let old = schedule(named: state.name, ofJob: slot)
       state.enabledState = (old?.enabledState ?? .enabled).applying(message.enabled)
@@ -96,7 +97,7 @@ extension StateMachine {
 
   /// Returns the schedules that an apply or a rollback gives to its jobs, or nil if the command does not
   /// replace all their schedules.
-  func scheduleSet(of command: Invocation) -> [Schedule]? {
+  package func scheduleSet(of command: Invocation) -> [Schedule]? {
     if command.kind == .rollbackJob { return (try? JobRollback(command))?.scheduleMessages }
     guard command.kind == .applyJobs, let request: ApplyJobsRequest = try? command.request(),
       request.withSchedules

@@ -1,10 +1,11 @@
+import Definitions
 public import Messages
 public import Units
 
 extension ScheduleState {
   /// The settings that most schedules do not use. They are stored in `resource`.
-  struct Options: Hashable, Sendable {
-    var exclusions: [ExclusionWindow] = []
+  package struct Options: Hashable, Sendable {
+    package var exclusions: [ExclusionWindow] = []
     var calendars: [String] = []
     var pausesOnFailure = false
     var queue = ""
@@ -12,7 +13,7 @@ extension ScheduleState {
 
     init() {}
 
-    init(_ message: Schedule) {
+    package init(_ message: Schedule) {
       (exclusions, calendars) = (message.exclusions, message.calendars)
       (pausesOnFailure, queue, priority) = (message.pauseOnFailure, message.queue, message.priority)
     }
@@ -25,15 +26,15 @@ extension ScheduleState {
 
   /// The scheduled times that one freeze has skipped. They are kept so that `make_up` can run them
   /// later.
-  struct LeftOut: Hashable, Sendable {
-    var freeze: RecordID
+  package struct LeftOut: Hashable, Sendable {
+    package var freeze: RecordID
     var count: UInt64 = 0
-    var last = Instant.epoch
+    package var last = Instant.epoch
     /// The oldest skipped times, which `CatchUpPolicy.all` needs.
     var times: [Instant] = []
   }
 
-  var options: Options {
+  package var options: Options {
     get { storedOptions?.value ?? Options() }
     set { storedOptions = newValue == Options() ? nil : Boxed(newValue) }
   }
@@ -85,7 +86,7 @@ extension ScheduleState {
 
 extension StateMachine {
   /// Returns the slot of the schedule's own queue, or nil if the schedule uses its job's queue.
-  func ownQueue(ofSchedule index: Int) -> Int32? {
+  package func ownQueue(ofSchedule index: Int) -> Int32? {
     schedules[index].storedOptions.flatMap { queues.slot(named: $0.value.queue) }
   }
 

@@ -1,3 +1,4 @@
+package import Definitions
 public import Units
 
 /// What happens when a run is due while earlier executions of the schedule are still live.
@@ -50,7 +51,7 @@ public struct ScheduleState: Sendable, Hashable {
   public internal(set) var isEnabled = true
   var isDisabledByFile = false
   public internal(set) var isPaused = false
-  var isPausePermanent = false
+  package var isPausePermanent = false
   public internal(set) var note = ""
   public internal(set) var overlap = OverlapPolicy.skip
   public internal(set) var catchUp = CatchUpPolicy.latest
@@ -74,16 +75,16 @@ public struct ScheduleState: Sendable, Hashable {
   var storedOptions: Boxed<Options>?
   /// The calendars that the schedule names. They are not stored in its record. A change to their
   /// times increases `number`.
-  public internal(set) var calendars: [CalendarState] = []
+  public package(set) var calendars: [CalendarState] = []
 
   public internal(set) var creator = ""
   /// Nil if the schedule was defined without access control, or before machine version 11.
-  var authors: Boxed<Authors>?
+  package var authors: Boxed<Authors>?
   public internal(set) var pausedBy = ""
   public internal(set) var pausedSince = Instant.epoch
   /// When the pause ends, or the epoch if it is indefinite. Only `ScheduleTable.setPauseEnd`
   /// changes it.
-  var pausedUntil = Instant.epoch
+  package var pausedUntil = Instant.epoch
   /// The number of upcoming runs to skip.
   public internal(set) var skipNext: UInt32 = 0
   /// The specific scheduled times to skip, sorted.
@@ -111,8 +112,8 @@ public struct ScheduleState: Sendable, Hashable {
   /// The runs that wait for an earlier execution to end, oldest first.
   public internal(set) var buffered: [Buffered] = []
   /// The history of skipped runs. It is nil until a run is skipped.
-  var skips: SkipHistory?
-  var leftOut: [LeftOut] = []
+  package var skips: SkipHistory?
+  package var leftOut: [LeftOut] = []
   /// The last scheduled time that a freeze skipped and that was run afterwards.
   var madeUpThrough = Instant.epoch
   /// The schedule's live executions, oldest first. The list is rebuilt from the executions at load
@@ -143,11 +144,11 @@ public struct ScheduleState: Sendable, Hashable {
   }
 
   /// The principals that last chose the schedule's times and its payload.
-  struct Authors: Sendable, Hashable {
+  package struct Authors: Sendable, Hashable {
     var times = ""
     var payload = ""
 
-    var names: [String] { [String]().addingRequesters([times, payload]) }
+    package var names: [String] { [String]().addingRequesters([times, payload]) }
   }
 
   struct TriggerPayload: Sendable, Hashable {
@@ -156,10 +157,10 @@ public struct ScheduleState: Sendable, Hashable {
   }
 
   /// The maximum number of runs that BUFFER_ALL holds, regardless of the schedule's own limit.
-  static let maxBuffered = 1_000
+  static let maxBuffered = ScheduleValidation.maxBuffered
 
   /// The value of `pausedBy` after a failed run has paused the schedule.
-  static let authorOfFailurePause = "pause_on_failure"
+  package static let authorOfFailurePause = "pause_on_failure"
 
   public init() {}
 
@@ -169,7 +170,7 @@ public struct ScheduleState: Sendable, Hashable {
   }
 
   /// Whether a user has asked to skip the schedule's next run.
-  var skipsNextRun: Bool {
+  package var skipsNextRun: Bool {
     guard isActive, let next = nextRun, next != .distantFuture else { return false }
     return skipNext > 0 || skipTimes.contains(next)
   }

@@ -2,7 +2,7 @@ import Units
 
 /// Holds schedules in id order. A schedule takes hundreds of bytes, so it never moves once it is
 /// stored. Inserting, searching and removing only touch a small index entry for each schedule.
-struct ScheduleStorage: RandomAccessCollection, Sendable {
+package struct ScheduleStorage: RandomAccessCollection, Sendable {
   private struct Entry: Sendable {
     var id: RecordID
     var job: RecordID
@@ -16,11 +16,11 @@ struct ScheduleStorage: RandomAccessCollection, Sendable {
 
   static var chunkSize: Int { 512 }
 
-  var startIndex: Int { 0 }
-  var endIndex: Int { entries.count }
+  package var startIndex: Int { 0 }
+  package var endIndex: Int { entries.count }
 
   /// The id and the job of a schedule must not be changed.
-  subscript(index: Int) -> ScheduleState {
+  package subscript(index: Int) -> ScheduleState {
     @inline(__always) _read {
       let slot = entries[index].slot
       yield chunks[slot / Self.chunkSize][slot % Self.chunkSize]

@@ -1,19 +1,19 @@
 import DequeModule
-import Units
+package import Units
 
 /// The schedules sorted by id, with an index of their next scheduled times.
-struct ScheduleTable: Sendable {
-  private(set) var schedules = ScheduleStorage()
+package struct ScheduleTable: Sendable {
+  package private(set) var schedules = ScheduleStorage()
   /// Maps a job and a schedule name to the schedule's id. A schedule's name and job never change.
   private var names = PartitionedDictionary<Name, RecordID>()
   /// The timers for the next scheduled times. An item is stale if its schedule has a different
   /// `next`.
-  private(set) var due = TimerHeap()
+  package private(set) var due = TimerHeap()
   /// The schedules whose next time the leader has to compute, in arrival order. A schedule that no
   /// longer needs it is dropped when it reaches the front.
   private(set) var toCompute: Deque<RecordID> = []
   /// The number of schedules whose job is suspended.
-  private(set) var suspendedCount = 0
+  package private(set) var suspendedCount = 0
   private(set) var pauseEnds = TimeList<RecordID>()
   /// The live executions of deleted schedules, so that waiting requeues still take turns. A schedule
   /// with only one may be missing.
@@ -37,12 +37,12 @@ struct ScheduleTable: Sendable {
     names[Name(job: job, name: name)].flatMap { index(of: $0) }
   }
 
-  func index(of id: RecordID) -> Int? { schedules.index(of: id) }
+  package func index(of id: RecordID) -> Int? { schedules.index(of: id) }
 
   /// Returns the index of the first schedule whose id is not below `id`.
-  func lowerBound(_ id: RecordID) -> Int { schedules.lowerBound(id) }
+  package func lowerBound(_ id: RecordID) -> Int { schedules.lowerBound(id) }
 
-  subscript(index: Int) -> ScheduleState {
+  package subscript(index: Int) -> ScheduleState {
     @inline(__always) _read { yield schedules[index] }
     @inline(__always) _modify { yield &schedules[index] }
   }

@@ -1,8 +1,9 @@
-import Units
+package import Definitions
+package import Units
 
 /// The reason for which scheduled times did not run. Records store the raw value, and events
 /// contain the name.
-enum SkipReason: UInt8, Sendable, CaseIterable {
+package enum SkipReason: UInt8, Sendable, CaseIterable {
   case overlap = 1
   case bufferFull = 2
   case missed = 3
@@ -14,7 +15,7 @@ enum SkipReason: UInt8, Sendable, CaseIterable {
   case excluded = 9
   case alreadyRan = 10
 
-  var name: String {
+  package var name: String {
     switch self {
     case .overlap: "OVERLAP"
     case .bufferFull: "BUFFER_FULL"
@@ -47,16 +48,16 @@ extension DueTimes {
 }
 
 /// A range of scheduled times that did not run, all with the same reason and cause.
-struct SkipRange: Hashable, Sendable {
-  var first: Instant
-  var last: Instant
-  var count: UInt64
-  var reason: SkipReason
+package struct SkipRange: Hashable, Sendable {
+  package var first: Instant
+  package var last: Instant
+  package var count: UInt64
+  package var reason: SkipReason
   /// The execution, freeze or calendar that prevented the runs.
-  var on: RecordID
-  var madeUpBy: RecordID
+  package var on: RecordID
+  package var madeUpBy: RecordID
   /// When the range was last extended.
-  var recorded: Instant
+  package var recorded: Instant
 }
 
 extension SkipRange {
@@ -70,7 +71,7 @@ extension SkipRange {
     record.duration(recorded - last)
   }
 
-  init(from record: inout RecordReader) {
+  package init(from record: inout RecordReader) {
     first = record.time()
     last = first + record.duration()
     count = record.number()
@@ -84,12 +85,12 @@ extension SkipRange {
 /// A schedule's most recent skipped ranges, numbered from 1. Only the newest range can grow, so
 /// only that one is kept in memory and in the schedule's record, which every scheduled time
 /// rewrites anyway. The older ranges are records of the kind `skip`.
-struct SkipHistory: Hashable, Sendable {
-  static let maximum: UInt64 = 50
+package struct SkipHistory: Hashable, Sendable {
+  package static let maximum: UInt64 = 50
 
-  var newest: SkipRange
+  package var newest: SkipRange
   /// The number of the `newest` range.
-  var number: UInt64 = 1
+  package var number: UInt64 = 1
 
   /// The numbers of the ranges that have their own records.
   var stored: Range<UInt64> { number + 1 - min(number, SkipHistory.maximum)..<number }

@@ -1,3 +1,4 @@
+import Definitions
 import Units
 
 /// Stores the scheduled times that the leader computes, and the time zone data that they depend on.

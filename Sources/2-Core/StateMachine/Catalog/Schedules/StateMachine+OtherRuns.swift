@@ -1,5 +1,6 @@
+import Definitions
 import Messages
-import Units
+package import Units
 
 /// Lets a schedule's overlap policy see the job's other runs with the same values, from machine version
 /// 13 on. Apply cannot read payloads, so each such run keeps a hash of its values.
@@ -62,7 +63,7 @@ extension StateMachine {
   }
 
   /// Returns the run of any origin to which a scheduled run would have to yield now.
-  func obstacle(toSchedule index: Int) -> (id: RecordID, role: ScheduleRole)? {
+  package func obstacle(toSchedule index: Int) -> (id: RecordID, role: ScheduleRole)? {
     occupant(of: index) ?? (schedules[index].overlap == .allow ? nil : otherRun(beside: index))
   }
 

@@ -1,3 +1,4 @@
+import Definitions
 import Units
 
 /// Pauses and resumes schedules. No scheduled time is decided during a pause. The

@@ -1,9 +1,10 @@
-import Messages
+import Definitions
+package import Messages
 import Units
 
 extension Schedule {
   /// The id or name of the schedule that an update with this message applies to.
-  var reference: String { !id.isEmpty ? id : job.isEmpty ? name : "\(job)/\(name)" }
+  package var reference: String { !id.isEmpty ? id : job.isEmpty ? name : "\(job)/\(name)" }
 }
 
 extension StateMachine {
@@ -17,12 +18,12 @@ extension StateMachine {
     if message.zone.isEmpty, ["", "default"].contains(message.name) {
       message.zone = jobs[version: jobs[job: slot].current].definition.message.zone
     }
-    var definition = try ScheduleValidation.definition(message, settings, "schedule")
+    var definition = try ScheduleState.definition(message, settings, "schedule")
     if version.follows(settled: .furtherSchedulesAreNamed), message.name.isEmpty,
       scheduleIndex(of: slot, definition.name) != nil
     {
       message.name = name(forFurther: definition, of: slot)
-      definition = try ScheduleValidation.definition(message, settings, "schedule")
+      definition = try ScheduleState.definition(message, settings, "schedule")
     }
     try checkReferences(of: definition)
     guard scheduleIndex(of: slot, definition.name) == nil else {
@@ -34,7 +35,7 @@ extension StateMachine {
     if request.validateOnly { return answer(output) { message.encoded() } }
     let index = createSchedule(
       definition, job: slot, principal: command.principal, &output)
-    return answer(output) { Rendering.schedule(self, index).encoded() }
+    return answer(.schedule(index), &output)
   }
 
   /// Returns a name for an unnamed schedule of a job that already has a default one. A repeated
@@ -60,27 +61,27 @@ extension StateMachine {
     let index = try scheduleIndex(message.reference, "schedule")
     try expect(request.expectedVersion, ofSchedule: index)
     var merged = try ScheduleValidation.merge(
-      Rendering.schedule(self, index), message, request.updateMask, at: version)
+      Rendering.definition(of: schedules[index]), message, request.updateMask, at: version)
     merged.name = schedules[index].name
     var isEnabledByOmission =
       request.updateMask.isEmpty && message.enabled == nil && !schedules[index].isEnabled
     if isEnabledByOmission, version.follows(.omissionKeepsDisabled) {
       (merged.enabled, isEnabledByOmission) = (false, false)
     }
-    let definition = try ScheduleValidation.definition(merged, settings, "schedule")
+    let definition = try ScheduleState.definition(merged, settings, "schedule")
     try checkReferences(of: definition)
-    if !request.validateOnly {
-      updateSchedule(at: index, to: definition, principal: command.principal, &output)
-      if schedules[index].isDisabledByFile, request.updateMask.contains("enabled") {
-        schedules[index].isDisabledByFile = false
-        putSchedule(index, &output)
-      }
+    if request.validateOnly {
+      return answer(
+        .plannedSchedule(
+          index, merged, mask: request.updateMask, isEnabledByOmission: isEnabledByOmission),
+        &output)
     }
-    return answer(output) {
-      var schedule = request.validateOnly ? merged : Rendering.schedule(self, index)
-      if isEnabledByOmission { schedule.warnings.append(Rendering.enabledByOmission("schedule")) }
-      return schedule.encoded()
+    updateSchedule(at: index, to: definition, principal: command.principal, &output)
+    if schedules[index].isDisabledByFile, request.updateMask.contains("enabled") {
+      schedules[index].isDisabledByFile = false
+      putSchedule(index, &output)
     }
+    return answer(.schedule(index, isEnabledByOmission: isEnabledByOmission), &output)
   }
 
   mutating func deleteSchedule(
@@ -105,7 +106,7 @@ extension StateMachine {
     pauseSchedule(
       at: index, note: request.note, until: until ?? .epoch, isPermanent: isPermanent,
       principal: command.principal, &output)
-    return answer(output) { Rendering.schedule(self, index).encoded() }
+    return answer(.schedule(index), &output)
   }
 
   mutating func resumeSchedule(
@@ -113,7 +114,7 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     let index = try scheduleIndex(request.schedule)
     resumeSchedule(at: index, principal: command.principal, &output)
-    return answer(output) { Rendering.schedule(self, index).encoded() }
+    return answer(.schedule(index), &output)
   }
 
   mutating func triggerSchedule(
@@ -121,7 +122,7 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     let index = try scheduleIndex(request.schedule)
     try checkNotWatched(job: schedules[index].job)
-    let overlap = try ScheduleValidation.overlap(request.overlap, "overlap")
+    let overlap = try ScheduleState.overlap(request.overlap, "overlap")
     guard UInt64(request.payload.count) <= settings.payloadLimit else {
       throw .tooLarge(
         "payload", bytes: UInt64(request.payload.count), maximum: settings.payloadLimit)

@@ -1,3 +1,4 @@
+package import Definitions
 import Messages
 import Units
 
@@ -7,7 +8,7 @@ extension StateMachine {
   /// Returns the index of a schedule. `text` can be `job/name`, a name that only one schedule has,
   /// the name of a job (for its `default` schedule), or an id. Names take precedence over ids,
   /// because a name may look like another schedule's id.
-  func scheduleIndex(_ text: String, _ field: String = "schedule") throws(Refusal) -> Int {
+  package func scheduleIndex(_ text: String, _ field: String = "schedule") throws(Refusal) -> Int {
     if text.isEmpty {
       throw .required(field)
     }
@@ -48,7 +49,7 @@ extension StateMachine {
     throw .notFound(.schedule, name: text)
   }
 
-  func scheduleIndex(of job: Int32, _ name: String) -> Int? {
+  package func scheduleIndex(of job: Int32, _ name: String) -> Int? {
     schedules.index(of: jobs[job: job].id, named: name)
   }
 
@@ -185,7 +186,7 @@ extension StateMachine {
     schedules.noteBuffer(of: index)
   }
 
-  func scheduleKey(_ index: Int) -> String {
+  package func scheduleKey(_ index: Int) -> String {
     let job = jobs.slot(of: schedules[index].job).map { jobs[job: $0].name } ?? ""
     return "\(job)/\(schedules[index].name)"
   }

@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -57,7 +58,7 @@ extension StateMachine {
       putSchedule(index, &output)
       announceSchedule("schedule.updated", index, command.principal, &output)
     }
-    return answer(output) { Rendering.schedule(self, index).encoded() }
+    return answer(.schedule(index), &output)
   }
 
   /// Returns whether a user asked to skip this scheduled time, and consumes that request. A time

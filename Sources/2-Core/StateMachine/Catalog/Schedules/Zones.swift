@@ -1,3 +1,4 @@
+import Definitions
 public import Units
 
 /// The replicated time zone data, identified by its hash. It is stored under `Keys.Kind.zones`.

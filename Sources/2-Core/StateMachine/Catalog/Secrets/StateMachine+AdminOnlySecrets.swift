@@ -1,3 +1,4 @@
+package import Definitions
 import Messages
 import Units
 
@@ -65,7 +66,7 @@ extension SecretTable {
 }
 
 extension AccessRights {
-  func servesOnly(_ modules: [String]) -> Bool {
+  package func servesOnly(_ modules: [String]) -> Bool {
     grants.allSatisfy {
       !$0.role.covers(.worker) || !$0.modules.isEmpty && $0.modules.allSatisfy(modules.contains)
     }

@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -127,7 +128,7 @@ extension StateMachine {
 
   /// Returns the name of the secret that `text` identifies by name or id, for use in an audit
   /// event.
-  func secretName(_ text: String) -> String {
+  package func secretName(_ text: String) -> String {
     secrets.resources.index(nameOrID: text).map { secrets.resources[$0].name } ?? text
   }
 }

@@ -1,3 +1,4 @@
+public import Definitions
 import Messages
 import Units
 
@@ -106,5 +107,32 @@ extension StateMachine {
       }
     }
     return indexes
+  }
+
+  /// Describes the parts of the cluster itself that refer to a secret.
+  package func ownUsers(ofSecret name: String) -> [String] {
+    var users: [String] = []
+    if [noticeSettings.smtpPasswordSecret, noticeSettings.heartbeatUrlSecret].contains(name) {
+      users.append("notification settings")
+    }
+    for channel in notificationState.channels.all where channel.message.uses(secret: name) {
+      users.append("channel \(channel.name)")
+    }
+    let buckets = logArchive.buckets.map(\.location).filter { $0.secret == name }
+    users += Set(buckets.map(\.url)).sorted().map { "log bucket \($0)" }
+    for issuer in access.trustedIssuers where issuer.clientSecretName == name {
+      users.append("issuer \(issuer.name)")
+    }
+    return users
+  }
+
+  /// Earlier versions, and those of a deleted job, count for as long as runs use them.
+  package func jobVersion(of slot: Int32, usingSecret name: String) -> Int32? {
+    let current = jobs[job: slot].isHidden ? nil : jobs[job: slot].current
+    let using = jobs[job: slot].versions.filter { version in
+      (version == current || jobs[version: version].live > 0)
+        && jobs[version: version].definition.policy.secrets.contains { $0.name == name }
+    }
+    return using.first { $0 == current } ?? using.first
   }
 }

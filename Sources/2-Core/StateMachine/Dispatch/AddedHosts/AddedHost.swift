@@ -1,37 +1,38 @@
-import Messages
-import Units
+package import Definitions
+package import Messages
+package import Units
 
 /// A host that an admin has added, and that workers reach through a launcher (decision 0076).
-struct AddedHost: Sendable {
+package struct AddedHost: Sendable {
   /// The features that work through a launcher.
   static let features = [
     WorkerFeature.commands, .launch, .secrets, .masking, .parameters, .outputs, .successExitCodes,
     .keepBackground,
   ].map(\.rawValue)
 
-  let definition: AddHostRequest
-  let workerSelector: LabelSelector?
+  package let definition: AddHostRequest
+  package let workerSelector: LabelSelector?
   /// The host as a worker without a session, for comparison with selectors and requirements.
-  let identity: SessionState
+  package let identity: SessionState
   let address: SSHAddress?
-  var status: Status
+  package var status: Status
 
-  struct Status: Sendable {
-    var added: Instant
+  package struct Status: Sendable {
+    package var added: Instant
     /// Nil once a test has succeeded, until one fails.
-    var awaySince: Instant?
-    var nextTest: Instant?
-    var lastTest: Instant?
+    package var awaySince: Instant?
+    package var nextTest: Instant?
+    package var lastTest: Instant?
     /// The execution of the test in progress.
-    var test = RecordID.none
+    package var test = RecordID.none
     /// The error that a worker reported for the last test.
-    var error = ""
+    package var error = ""
     /// The public key that the launcher verified in the last successful test.
-    var hostKey = ""
+    package var hostKey = ""
   }
 
-  var name: String { definition.host }
-  var connection: HostConnection { definition.connection.orEmpty }
+  package var name: String { definition.host }
+  package var connection: HostConnection { definition.connection.orEmpty }
 
   init(_ request: AddHostRequest, _ status: Status) throws(Refusal) {
     let connection = request.connection.orEmpty
@@ -121,24 +122,24 @@ struct AddedHost: Sendable {
 
 extension HostConnection {
   /// The account of a job that names no user. It is empty if the worker's SSH configuration decides.
-  var usualAccount: String {
+  package var usualAccount: String {
     let become = options.value(of: "become")
     return become.isEmpty ? options.value(of: "user") : become
   }
 }
 
 /// The added hosts, sorted by name.
-struct AddedHostTable: Sendable {
+package struct AddedHostTable: Sendable {
   static let maxHosts = 2_000
 
-  private(set) var all: [AddedHost] = []
+  package private(set) var all: [AddedHost] = []
   private(set) var soonestTest: Instant?
 
   private func position(_ name: String) -> Int {
     all.lowerBound { $0.name.utf8.lexicographicallyPrecedes(name.utf8) }
   }
 
-  subscript(name: String) -> AddedHost? {
+  package subscript(name: String) -> AddedHost? {
     all[position(name)...].prefix(1).first { $0.name.utf8.elementsEqual(name.utf8) }
   }
 
@@ -171,5 +172,13 @@ struct AddedHostTable: Sendable {
       rewind.shift(&host.status.nextTest)
       set(host, named: host.name, &output)
     }
+  }
+}
+
+extension StateMachine {
+  /// Returns nil if the host can be reached.
+  package func awayReason(of host: AddedHost) -> Host.AwayReason? {
+    let isServed = sessions.sessions.contains { $0.silentSince == nil && serves($0, host) }
+    return !isServed ? .noWorker : host.status.awaySince == nil ? nil : .unreachable
   }
 }

@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -46,8 +47,8 @@ extension StateMachine {
       throw .tooMany("host", count: AddedHostTable.maxHosts + 1, maximum: AddedHostTable.maxHosts)
     }
     let key = secretToReserve(host.connection.secret)
-    var assigned: (change: AccessChange, warnings: [String])?
-    if let owners = request.owners { assigned = try assignment(of: host.name, to: owners) }
+    var assigned: (change: AccessChange, warnings: [Warning])?
+    if let owners = request.owners { assigned = try assignment(of: host.name, to: owners, output) }
     if !request.validateOnly {
       if let assigned { try commit(assigned.change, &output) }
       if let key {
@@ -63,13 +64,11 @@ extension StateMachine {
       shareMaintenance(with: host.name, &output)
       if old == nil { inheritBoots(host.name, &output) }
     }
-    return answer(output) {
-      AddHostResponse(
-        testExecution: request.validateOnly || hasWorker ? "" : host.status.test.text,
-        warnings: Rendering.warnings(aboutAdding: host, reserving: key, isNew: old == nil, in: self)
-          + (assigned?.warnings ?? [])
-      ).encoded()
-    }
+    let test = request.validateOnly || hasWorker ? nil : host.status.test
+    return answer(
+      .addedHost(
+        host, test: test, reservedKey: key, isNew: old == nil, warnings: assigned?.warnings ?? []),
+      &output)
   }
 
   /// Returns a run whose remaining steps select a host only by its old labels.
@@ -108,7 +107,7 @@ extension StateMachine {
     (job.launcher, job.launcherOptions) = (connection.launcher, connection.options)
     try LauncherCheck.launcher(of: job, "connection.launcher")
     try LauncherCheck.options(of: job, "connection.options")
-    if request.labels.contains(where: { $0.key == SessionState.hostKey }) {
+    if request.labels.contains(where: { $0.key == LabelSelector.hostKey }) {
       throw .exclusive("labels.host", other: "host")
     }
     if connection.options.contains(where: { $0.key == "key" }) {
@@ -140,7 +139,7 @@ extension StateMachine {
 
   // MARK: Tests
 
-  func isHostTest(_ slot: Int32) -> Bool { Admission.kind(of: slot, in: self).isHostTest }
+  package func isHostTest(_ slot: Int32) -> Bool { Admission.kind(of: slot, in: self).isHostTest }
 
   /// Stores the host with a test. A test that has already started is replaced, as its options may be old.
   private mutating func startTest(

@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -27,7 +28,7 @@ extension StateMachine {
 
   /// Returns the SSH account that a host keeps for the work that could run there before it got this
   /// worker. Without it, installing a worker would move that work to another account, often root.
-  func keptAccount(on worker: SessionState, for kind: ReadyIndex.KindName) -> String? {
+  package func keptAccount(on worker: SessionState, for kind: ReadyIndex.KindName) -> String? {
     guard version.follows(settled: .oneHostPerMachine), let host = hosts.added[worker.hostLabel],
       let joined = hosts[host.name]?.listing?.joined, host.status.added <= joined,
       let requirements = kind.requirements, requirements.selectsAddedHosts,
@@ -64,7 +65,7 @@ extension StateMachine {
   }
 
   /// Returns the other names of a host's machine, which are those with the same SSH address.
-  func aliases(of name: String) -> [String] {
+  package func aliases(of name: String) -> [String] {
     guard version.follows(settled: .oneHostPerMachine), !hosts.added.all.isEmpty,
       let own = hosts.added[name].map(\.address) ?? SSHAddress(name: name)
     else { return [] }

@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -6,14 +7,14 @@ import Units
 /// Stand-ins are never stored: the lease belongs to the worker's own session.
 extension StateMachine {
   /// Returns the sessions and stand-ins that meet the kind's requirements, and possibly others.
-  func workers(for kind: ReadyIndex.KindName) -> some Sequence<SessionState> {
+  package func workers(for kind: ReadyIndex.KindName) -> some Sequence<SessionState> {
     let own = sessions.candidates(for: kind.requirements).lazy.map { sessions[$0] }
       .filter { permits(hostOf: $0, in: kind.module) }
     return [AnySequence(own), AnySequence(standIns(for: kind))].joined()
   }
 
   /// Each host also has a silent stand-in, so that it counts as away if no worker can reach it.
-  func standIns(for kind: ReadyIndex.KindName) -> some Sequence<SessionState> {
+  package func standIns(for kind: ReadyIndex.KindName) -> some Sequence<SessionState> {
     addedHosts(for: kind).lazy.flatMap { host -> [SessionState] in
       var absent = host.identity
       absent.silentSince = host.status.awaySince ?? time
@@ -22,14 +23,16 @@ extension StateMachine {
   }
 
   /// Returns the kind of a run on many hosts. With `ssh_hosts`, it also selects the unnamed added hosts.
-  func onManyHosts(_ kind: ReadyIndex.KindName, of version: Int32) -> ReadyIndex.KindName {
+  package func onManyHosts(_ kind: ReadyIndex.KindName, of version: Int32) -> ReadyIndex.KindName {
     guard !hosts.added.all.isEmpty, jobs[version: version].definition.policy.reachesSSHHosts
     else { return kind }
     return kind.onEveryHost
   }
 
   /// Returns the added hosts that the selectors choose.
-  func addedHosts(selectedBy kind: ReadyIndex.KindName, named name: String? = nil) -> [AddedHost] {
+  package func addedHosts(selectedBy kind: ReadyIndex.KindName, named name: String? = nil)
+    -> [AddedHost]
+  {
     guard !hosts.added.all.isEmpty, kind.requirements?.selectsAddedHosts == true,
       let selectors = kind.requirements?.selectors
     else { return [] }
@@ -49,14 +52,14 @@ extension StateMachine {
 
   /// A `clusterd` worker replaces its host's connection, even while it is away. Otherwise a run that
   /// had started on that worker could continue through the launcher, as another user.
-  func hasOwnWorker(host name: String) -> Bool { hosts[name]?.listing != nil }
+  package func hasOwnWorker(host name: String) -> Bool { hosts[name]?.listing != nil }
 
-  func connectedHost(_ name: String) -> AddedHost? {
+  package func connectedHost(_ name: String) -> AddedHost? {
     hasOwnWorker(host: name) ? nil : hosts.added[name]
   }
 
   /// Returns the selected hosts that the kind's module may use, together with their keys.
-  func addedHosts(for kind: ReadyIndex.KindName, named name: String? = nil) -> [AddedHost] {
+  package func addedHosts(for kind: ReadyIndex.KindName, named name: String? = nil) -> [AddedHost] {
     addedHosts(selectedBy: kind, named: name).filter {
       permits(hostOf: $0.identity, in: kind.module)
         && (kind.isHostTest || $0.connection.secret.isEmpty
@@ -66,7 +69,7 @@ extension StateMachine {
 
   /// Whether a worker may connect to a host. It receives the host's key, so a role that is limited to
   /// one team's work is not enough. Workers without `outputs` are too old to report launcher outcomes.
-  func serves(_ session: SessionState, _ host: AddedHost) -> Bool {
+  package func serves(_ session: SessionState, _ host: AddedHost) -> Bool {
     let needed = [
       LauncherName.feature(of: host.connection.launcher), WorkerFeature.outputs.rawValue,
     ]
@@ -111,7 +114,8 @@ extension StateMachine {
   }
 
   /// Returns the stand-in of the session at `index`, if it can run the kind.
-  func standIn(_ index: Int, running kind: ReadyIndex.KindName, on host: AddedHost) -> SessionState?
+  package func standIn(_ index: Int, running kind: ReadyIndex.KindName, on host: AddedHost)
+    -> SessionState?
   {
     guard let copy = standIn(sessions[index], on: host, for: kind), copy.isOpen(to: kind) else {
       return nil
@@ -141,13 +145,13 @@ extension StateMachine {
   }
 
   /// Returns the host on which an execution is running, or an empty string if it is waiting.
-  func hostLabel(of slot: Int32) -> String {
+  package func hostLabel(of slot: Int32) -> String {
     let added = executions[slot].reboot?.host ?? executions[slot].addedHost
     return added.isEmpty ? host(ofSession: executions[slot].session) : added
   }
 
   /// Returns the slots of the attempts on an added host, without its tests. O(running attempts).
-  func attempts(onAddedHost name: String, remote: [Int32]? = nil) -> [Int32] {
+  package func attempts(onAddedHost name: String, remote: [Int32]? = nil) -> [Int32] {
     guard hosts.added[name] != nil else { return [] }
     return (remote ?? remoteAttempts).filter {
       executions[$0].addedHost == name && !isHostTest($0)
@@ -155,7 +159,7 @@ extension StateMachine {
   }
 
   /// Returns the added host of a running attempt, or the address of its job's own SSH host.
-  func remoteHost(of slot: Int32) -> String? {
+  package func remoteHost(of slot: Int32) -> String? {
     guard executions[slot].addedHost.isEmpty else { return executions[slot].addedHost }
     return executions[slot].launch.flatMap {
       $0.launcher == "ssh" ? $0.options.value(of: "host") : nil
@@ -168,7 +172,7 @@ extension ReadyIndex.KindName {
   private static let everyHost = try? PlacementRule(Placement(required: anyHost))
 
   /// The same work with a further selector, which asks for every host.
-  var onEveryHost: Self {
+  package var onEveryHost: Self {
     var kind = self
     kind.requirements = .of(requirements, Self.everyHost)
     return kind

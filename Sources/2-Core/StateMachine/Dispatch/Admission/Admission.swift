@@ -1,13 +1,14 @@
-import Units
+package import Definitions
+package import Units
 
 /// Decides whether a waiting execution may start on a worker and, if not, why.
 ///
 /// The leader's matching (`Dispatch`), the check of its grants in apply, and the reason that users
 /// see (`Rendering.waiting`) all use these rules, so they cannot disagree. The result depends only
 /// on the replicated state.
-enum Admission {
+package enum Admission {
   /// Why an execution waits.
-  enum WaitReason: Hashable, Sendable {
+  package enum WaitReason: Hashable, Sendable {
     /// The execution's `notBefore` time is still in the future.
     case notBefore
     /// The cluster was restored from a backup, and no operator has released it.
@@ -28,20 +29,19 @@ enum Admission {
   }
 
   // MARK: Rules
-
   // Each grant calls these functions several times. They are inlined because a call would first
   // copy the fields of the table that is passed in.
 
   /// Returns the reason that stops all executions in the cluster, if there is one.
   @inline(__always)
-  static func waitReason(ofAllIn machine: StateMachine) -> WaitReason? {
+  package static func waitReason(ofAllIn machine: StateMachine) -> WaitReason? {
     machine.heldSince != nil ? .held : machine.freezes.stopsQueues ? .frozen : nil
   }
 
   /// Returns the reason why no execution of a job may start, or nil if one more may start in
   /// addition to the running ones and `planned` others.
   @inline(__always)
-  static func waitReason(
+  package static func waitReason(
     ofJob job: Int32, in table: JobTable, planned: Int = 0
   ) -> WaitReason? {
     let current = table.jobs[Int(job)].current
@@ -67,7 +67,7 @@ enum Admission {
   /// Returns the reason why no execution in a queue may start, or nil if one more may start in
   /// addition to the running ones and `planned` others.
   @inline(__always)
-  static func waitReason(
+  package static func waitReason(
     ofQueue queue: Int32, in table: QueueTable, planned: Int = 0,
     ignoresWindows: @autoclosure () -> Bool = false
   ) -> WaitReason? {
@@ -83,7 +83,7 @@ enum Admission {
   /// Returns the reason why a waiting execution would not start even if every worker were free. If
   /// several apply, returns the first in the order of `WaitReason`.
   @inline(__always)
-  static func waitReason(of slot: Int32, in machine: StateMachine) -> WaitReason? {
+  package static func waitReason(of slot: Int32, in machine: StateMachine) -> WaitReason? {
     if machine.executions[slot].notBefore > machine.time { return .notBefore }
     if let reason = waitReason(ofAllIn: machine) { return reason }
     let ofQueue = waitReason(
@@ -149,7 +149,7 @@ enum Admission {
       && machine.sessions.suspects.hasSuspect(on: machine.sessions[index].id)
   }
 
-  static func kind(of slot: Int32, in machine: StateMachine) -> ReadyIndex.KindName {
+  package static func kind(of slot: Int32, in machine: StateMachine) -> ReadyIndex.KindName {
     var kind = machine.jobs.kindName(
       machine.executions[slot].version, machine.executions[slot].queue,
       machine.executions[slot].placement)
@@ -157,7 +157,9 @@ enum Admission {
     return kind
   }
 
-  static func canRun(_ kind: ReadyIndex.KindName, at index: Int, in machine: StateMachine) -> Bool {
+  package static func canRun(_ kind: ReadyIndex.KindName, at index: Int, in machine: StateMachine)
+    -> Bool
+  {
     machine.sessions[index].isOpen(to: kind)
       && machine.sessions[index].canRun(
         kind, from: machine.queues[kind.queue].name, at: machine.version)
@@ -166,7 +168,7 @@ enum Admission {
 
   /// Returns the modules to which an admin-only secret limits the workers of this kind of work, if any.
   @inline(__always)
-  static func dedicatedModules(
+  package static func dedicatedModules(
     for kind: @autoclosure () -> ReadyIndex.KindName, in machine: StateMachine
   ) -> [String]? {
     guard machine.access.isOn, machine.secrets.activeKey != nil, case let kind = kind(),
@@ -177,7 +179,9 @@ enum Admission {
   }
 
   /// Whether a worker with these rights may run an execution.
-  static func permits(_ rights: AccessRights, _ slot: Int32, in machine: StateMachine) -> Bool {
+  package static func permits(_ rights: AccessRights, _ slot: Int32, in machine: StateMachine)
+    -> Bool
+  {
     let version = machine.jobs.startingVersion(
       of: machine.executions[slot].version, machine.executions[slot].placement)
     if let modules = dedicatedModules(for: kind(of: slot, in: machine), in: machine),
@@ -192,27 +196,41 @@ enum Admission {
   }
 
   /// The workers that match an execution, by their state. Each list is in session order.
-  struct Workers {
-    var free: [SessionState] = []
-    var busy: [SessionState] = []
-    var draining: [SessionState] = []
+  package struct Workers {
+    package var free: [SessionState] = []
+    package var busy: [SessionState] = []
+    package var draining: [SessionState] = []
     /// Workers whose principals are not allowed to run the execution.
-    var forbidden: [SessionState] = []
+    package var forbidden: [SessionState] = []
     /// Workers that lack the handler's runtime.
-    var unable: [SessionState] = []
+    package var unable: [SessionState] = []
     /// The maintenance of the host to which the workers would connect.
-    var maintenance: HostMaintenance?
+    package var maintenance: HostMaintenance?
 
     /// The reason why no worker can take the execution, or nil if one can.
-    var waitReason: WaitReason? {
+    package var waitReason: WaitReason? {
       if !free.isEmpty { return nil }
       return busy.isEmpty ? .noWorker : .workersBusy
+    }
+
+    package init(
+      free: [SessionState] = [], busy: [SessionState] = [], draining: [SessionState] = [],
+      forbidden: [SessionState] = [], unable: [SessionState] = [],
+      maintenance: HostMaintenance? = nil
+    ) {
+      self.free = free
+      self.busy = busy
+      self.draining = draining
+      self.forbidden = forbidden
+      self.unable = unable
+      self.maintenance = maintenance
     }
   }
 
   /// Whether `workers(for:in:)` would find a free or busy worker. Adds the cost of the search to
   /// `work`.
-  static func hasWorker(for slot: Int32, in machine: StateMachine, work: inout Int) -> Bool {
+  package static func hasWorker(for slot: Int32, in machine: StateMachine, work: inout Int) -> Bool
+  {
     let kind = kind(of: slot, in: machine)
     guard machine.remoteMaintenance(holding: kind) == nil else { return false }
     let hasStandIn =
@@ -231,7 +249,7 @@ enum Admission {
   }
 
   /// Takes O(sessions), so it is called only for responses to users.
-  static func workers(for slot: Int32, in machine: StateMachine) -> Workers {
+  package static func workers(for slot: Int32, in machine: StateMachine) -> Workers {
     let kind = kind(of: slot, in: machine)
     let queue = machine.queues[kind.queue].name
     var workers = Workers(maintenance: machine.remoteMaintenance(holding: kind))
@@ -262,18 +280,18 @@ enum Admission {
 extension SessionState {
   /// The number of additional executions that the worker may start.
   @inline(__always)
-  var room: Int { isDraining ? 0 : Int(capacity) &+ Int(freedSlots) &- leases.count }
+  package var room: Int { isDraining ? 0 : Int(capacity) &+ Int(freedSlots) &- leases.count }
 
   /// Whether the worker will request more work, which it does unless it is draining or silent.
-  var requestsWork: Bool { !isDraining && silentSince == nil }
+  package var requestsWork: Bool { !isDraining && silentSince == nil }
 
   /// Whether the worker requests work, and its host is in service.
-  var takesWork: Bool { requestsWork && availability == .open }
+  package var takesWork: Bool { requestsWork && availability == .open }
 
   /// Whether the worker or its host has been drained.
-  var isOutOfService: Bool { isDraining || availability != .open }
+  package var isOutOfService: Bool { isDraining || availability != .open }
 
-  func isOpen(to kind: ReadyIndex.KindName) -> Bool {
+  package func isOpen(to kind: ReadyIndex.KindName) -> Bool {
     availability == .open || availability == .finishingRuns && kind.outlastsDrain
   }
 
@@ -286,7 +304,7 @@ extension SessionState {
 
   /// A command without a module is self-contained, so the worker's list of handlers does not apply
   /// to it. Nor does the list of a worker that runs only launchers, which matches nothing.
-  func runs(_ kind: ReadyIndex.KindName, from queue: String, at version: UInt32) -> Bool {
+  package func runs(_ kind: ReadyIndex.KindName, from queue: String, at version: UInt32) -> Bool {
     if ignores(kind, at: version) { return false }
     let isLoose = kind.requirements?.isCommand == true && (kind.module.isEmpty || runsOnlyLaunchers)
     return SessionState.runs(
@@ -294,7 +312,7 @@ extension SessionState {
   }
 
   /// Whether the worker could run this kind of work, given free capacity and permission.
-  func canRun(_ kind: ReadyIndex.KindName, from queue: String, at version: UInt32) -> Bool {
+  package func canRun(_ kind: ReadyIndex.KindName, from queue: String, at version: UInt32) -> Bool {
     runs(kind, from: queue, at: version)
       && calls(kind.runtime, module: kind.module, handler: kind.handler)
       && kind.requirements?.gap(of: self, at: version) == nil && (isStandIn || !kind.isHostTest)
@@ -306,7 +324,7 @@ extension SessionState {
     SessionState.calls(runtimes, handlers, runtime, module: module, handler: handler)
   }
 
-  static func calls(
+  package static func calls(
     _ runtimes: [String], _ handlers: [String], _ runtime: HandlerRuntime?, module: String,
     handler: String
   ) -> Bool {

@@ -1,26 +1,42 @@
-import DequeModule
-import Units
+package import DequeModule
+package import Units
 
 /// Ready executions, indexed by the properties that decide which sessions may run them: queue,
 /// module, handler, runtime and requirements. A grant never visits work that no session may run.
 ///
 /// The index is derived from jobs and executions. It is not stored and not part of the digest.
-struct ReadyIndex: Sendable {
+package struct ReadyIndex: Sendable {
   /// The properties that decide which sessions may run an execution.
-  struct KindName: Sendable, Hashable {
-    var queue: Int32
-    var module: String
-    var handler: String
-    var runtime: HandlerRuntime?
-    var requirements: Requirements?
-    var isSuspect = false
-    var ignoresWindows = false
-    var outlastsDrain = false
+  package struct KindName: Sendable, Hashable {
+    package var queue: Int32
+    package var module: String
+    package var handler: String
+    package var runtime: HandlerRuntime?
+    package var requirements: Requirements?
+    package var isSuspect = false
+    package var ignoresWindows = false
+    package var outlastsDrain = false
     /// Set only in a search for hosts, such as those of a run on all hosts. No execution has such a kind.
-    var selectsEveryWorker = false
+    package var selectsEveryWorker = false
 
     /// Whether sessions must be considered one by one, instead of in groups.
     var isDemanding: Bool { requirements != nil || isSuspect || ignoresWindows || outlastsDrain }
+
+    package init(
+      queue: Int32, module: String, handler: String, runtime: HandlerRuntime? = nil,
+      requirements: Requirements? = nil, isSuspect: Bool = false, ignoresWindows: Bool = false,
+      outlastsDrain: Bool = false, selectsEveryWorker: Bool = false
+    ) {
+      self.queue = queue
+      self.module = module
+      self.handler = handler
+      self.runtime = runtime
+      self.requirements = requirements
+      self.isSuspect = isSuspect
+      self.ignoresWindows = ignoresWindows
+      self.outlastsDrain = outlastsDrain
+      self.selectsEveryWorker = selectsEveryWorker
+    }
   }
 
   /// The values that all groups of a job share.
@@ -43,42 +59,42 @@ struct ReadyIndex: Sendable {
   }
 
   /// The sort key of a group. The job whose last start is oldest comes first.
-  struct SortKey: Sendable, Hashable {
+  package struct SortKey: Sendable, Hashable {
     var started: LastStart
     var job: RecordID
-    var group: Int32
+    package var group: Int32
 
     @inline(__always)
-    static func < (left: SortKey, right: SortKey) -> Bool {
+    package static func < (left: SortKey, right: SortKey) -> Bool {
       if left.started != right.started { return left.started < right.started }
       return left.job != right.job ? left.job < right.job : left.group < right.group
     }
   }
 
   /// Ready executions of one job version in one queue.
-  struct Group: Sendable {
-    fileprivate(set) var items = ReadyQueue()
-    fileprivate(set) var queue: Int32 = -1
-    fileprivate(set) var kind: Int32 = -1
-    fileprivate(set) var jobReason: Admission.WaitReason?
+  package struct Group: Sendable {
+    package fileprivate(set) var items = ReadyQueue()
+    package fileprivate(set) var queue: Int32 = -1
+    package fileprivate(set) var kind: Int32 = -1
+    package fileprivate(set) var jobReason: Admission.WaitReason?
     fileprivate var sortKey = SortKey(started: LastStart(), job: .none, group: -1)
     /// A bit set of the priorities at which the group is listed in its kind's `sortKeys`.
     fileprivate var listed: UInt16 = 0
     /// A bit set of the priorities at which closed keys hold back all of the group's executions.
     fileprivate var closed: UInt16 = 0
     /// Whether the group's executions have keys, so that a `LaneTree` orders them.
-    fileprivate(set) var hasKeys = false
+    package fileprivate(set) var hasKeys = false
 
     var started: LastStart { sortKey.started }
   }
 
   /// A set of groups that the same sessions may run.
-  struct Kind: Sendable {
-    fileprivate(set) var name: KindName
+  package struct Kind: Sendable {
+    package fileprivate(set) var name: KindName
     /// A number that is never reused for another kind.
-    let serial: UInt64
+    package let serial: UInt64
     /// The sort keys of the groups that may start, indexed by priority - 1.
-    fileprivate(set) var sortKeys: [Deque<SortKey>]
+    package fileprivate(set) var sortKeys: [Deque<SortKey>]
     fileprivate var groupCount = 0
     fileprivate var listed = 0
     /// The kind's index among the kinds of its queue or in `demanding`, or -1 if none of its
@@ -92,33 +108,33 @@ struct ReadyIndex: Sendable {
     var position = -1
   }
 
-  private var groups: [Group] = []
-  private var kinds: [Kind] = []
+  package var groups: [Group] = []
+  package var kinds: [Kind] = []
   private var freeGroups: [Int32] = []
   private var freeKinds: [Int32] = []
   private var names: [KindName: Int32] = [:]
   /// Indexed by the queue's slot.
   private var byQueue: [QueueKinds] = []
   /// The queues with executions that may start, in no particular order.
-  private(set) var queues: [Int32] = []
+  package private(set) var queues: [Int32] = []
   /// The demanding kinds that have executions that may start, in no particular order. They
   /// are not listed under their queues.
-  private(set) var demanding: [Int32] = []
+  package private(set) var demanding: [Int32] = []
   private var lastSerial: UInt64 = 0
 
   private var functionKinds = 0
 
   /// Whether any kind needs a runtime. If none does, matching skips the comparison of runtimes.
-  var hasFunctions: Bool { functionKinds > 0 }
+  package var hasFunctions: Bool { functionKinds > 0 }
 
-  subscript(group group: Int32) -> Group { _read { yield groups[Int(group)] } }
-  subscript(kind kind: Int32) -> Kind { _read { yield kinds[Int(kind)] } }
+  package subscript(group group: Int32) -> Group { _read { yield groups[Int(group)] } }
+  package subscript(kind kind: Int32) -> Kind { _read { yield kinds[Int(kind)] } }
 
   /// Returns the kinds with executions that may start, in no particular order.
-  func kinds(in queue: Int32) -> [Int32] { byQueue[Int(queue)].kinds }
+  package func kinds(in queue: Int32) -> [Int32] { byQueue[Int(queue)].kinds }
 
   /// Returns nil if no execution of the kind may start.
-  func kind(named name: KindName) -> Int32? {
+  package func kind(named name: KindName) -> Int32? {
     names[name].flatMap { kinds[Int($0)].position < 0 ? nil : $0 }
   }
 
@@ -329,79 +345,5 @@ struct ReadyIndex: Sendable {
       byQueue[Int(other)].position = byQueue[queue].position
     }
     byQueue[queue].position = -1
-  }
-}
-
-extension ReadyIndex {
-  /// Ready executions of one queue that wait for the same reason.
-  struct Tally {
-    /// One of the groups that these executions belong to, and that group's kind.
-    var group: Int32
-    var kind: Int32
-    var count: Int
-    var oldest: Instant
-
-    static func sum(_ tallies: ArraySlice<Tally>) -> Tally? {
-      guard var sum = tallies.first else { return nil }
-      for tally in tallies.dropFirst() { sum.add(tally.count, oldest: tally.oldest) }
-      return sum
-    }
-
-    mutating func add(_ count: Int, oldest: Instant) {
-      self.count += count
-      self.oldest = min(self.oldest, oldest)
-    }
-  }
-
-  struct QueueTallies {
-    /// Executions whose jobs allow no starts, with one tally for each reason.
-    var stopped: [Tally] = []
-    /// One tally for each group that has gates.
-    var gated: [Tally] = []
-    /// The remaining executions, with one tally for each kind.
-    var startable: [Tally] = []
-  }
-
-  /// Returns the earliest due time of the ready executions in each queue, indexed by the queue's
-  /// slot. The time is the distant future if none is ready.
-  func oldestDueTimes(queues count: Int) -> [Instant] {
-    var times = Array(repeating: Instant.distantFuture, count: count)
-    for group in groups.indices where groups[group].items.count > 0 {
-      let queue = Int(groups[group].queue)
-      times[queue] = min(times[queue], groups[group].items.oldest)
-    }
-    return times
-  }
-
-  /// Sums the counters of the first `limit` groups for each of the `wanted` queues.
-  func tallies(in wanted: [Int32], limit: Int, hasGates: (Int32) -> Bool) -> [QueueTallies] {
-    var result = Array(repeating: QueueTallies(), count: wanted.count)
-    guard let highest = wanted.max() else { return result }
-    var queueIndexes = Array(repeating: -1, count: Int(highest) + 1)
-    for (index, queue) in wanted.enumerated() { queueIndexes[Int(queue)] = index }
-    var kindIndexes = [Int32](repeating: -1, count: min(kinds.count, limit))
-    for group in 0..<min(groups.count, limit) where groups[group].items.count > 0 {
-      let (queue, kind) = (groups[group].queue, Int(groups[group].kind))
-      guard queue <= highest, queueIndexes[Int(queue)] >= 0 else { continue }
-      let index = queueIndexes[Int(queue)]
-      let (count, oldest) = (groups[group].items.count, groups[group].items.oldest)
-      let new = Tally(group: Int32(group), kind: Int32(kind), count: count, oldest: oldest)
-      if let reason = groups[group].jobReason, reason != .gate {
-        let known = result[index].stopped.firstIndex { groups[Int($0.group)].jobReason == reason }
-        if let known {
-          result[index].stopped[known].add(count, oldest: oldest)
-        } else {
-          result[index].stopped.append(new)
-        }
-      } else if hasGates(Int32(group)) {
-        result[index].gated.append(new)
-      } else if kind < kindIndexes.count, kindIndexes[kind] >= 0 {
-        result[index].startable[Int(kindIndexes[kind])].add(count, oldest: oldest)
-      } else {
-        if kind < kindIndexes.count { kindIndexes[kind] = Int32(result[index].startable.count) }
-        result[index].startable.append(new)
-      }
-    }
-    return result
   }
 }

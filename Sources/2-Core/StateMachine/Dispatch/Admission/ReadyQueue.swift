@@ -1,15 +1,15 @@
-import Units
+package import Units
 
 /// The ready executions of one job version, sorted by priority, original due time and id.
 ///
 /// There is one sorted deque for each priority. Most items arrive at the end and leave at the
 /// front, so both operations cost O(1). A retry keeps its position near the front. A cancelled item
 /// stays in the deque as a stale item until it reaches the front or half of all items are stale.
-struct ReadyQueue: Sendable {
-  struct Item: Sendable, Hashable {
+package struct ReadyQueue: Sendable {
+  package struct Item: Sendable, Hashable {
     var due: Instant
     var id: RecordID
-    var slot: Int32
+    package var slot: Int32
     /// Set by `insert`. An item becomes stale when its execution's priority changes.
     var priority: UInt8 = 0
     var hasKeys = false
@@ -24,9 +24,9 @@ struct ReadyQueue: Sendable {
   /// Indexed by priority - 1.
   private var levels: [ChunkedDeque<Item>]
   /// The number of items that are still ready.
-  private(set) var count = 0
+  package private(set) var count = 0
   /// The earliest due time of the ready items, or the distant future if there are none.
-  private(set) var oldest = Instant.distantFuture
+  package private(set) var oldest = Instant.distantFuture
   private var stored = 0 { didSet { maximum = max(maximum, stored) } }
   /// The highest value of `stored` since the deques were created.
   private var maximum = 0
@@ -99,7 +99,7 @@ struct ReadyQueue: Sendable {
   func first(priority: UInt8) -> Item? { levels[Int(priority) - 1].first }
 
   /// The item that would start first.
-  var first: Item? { levels.first { !$0.isEmpty }?.first }
+  package var first: Item? { levels.first { !$0.isEmpty }?.first }
 
   /// Returns the number of items before `item`, including stale ones. Takes O(log n).
   func itemsBefore(_ item: Item, priority: UInt8) -> Int {
@@ -115,7 +115,7 @@ struct ReadyQueue: Sendable {
   }
 
   /// Returns the next ready item of a priority at or after `offset`, and advances `offset` past it.
-  func next(priority: UInt8, _ offset: inout Int, isReady: (Item) -> Bool) -> Item? {
+  package func next(priority: UInt8, _ offset: inout Int, isReady: (Item) -> Bool) -> Item? {
     let level = Int(priority) - 1
     while offset < levels[level].count {
       let item = levels[level][offset]

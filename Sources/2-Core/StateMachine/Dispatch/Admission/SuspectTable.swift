@@ -1,10 +1,10 @@
-import Units
+package import Units
 
 /// The executions that may be crashing their workers. A session runs one of them at a time,
 /// in addition to any other work, so that the next crash hits only one.
 ///
 /// The table is derived from the live executions, and is not stored.
-struct SuspectTable: Sendable {
+package struct SuspectTable: Sendable {
   /// A suspect is cleared when its attempt has run for this long. Otherwise a job that runs for days
   /// would keep the other suspects of its host waiting.
   static let probation = TimeSpan.minutes(5)
@@ -18,7 +18,7 @@ struct SuspectTable: Sendable {
   /// When each execution is cleared.
   private(set) var ends = SortedDeque<DueItem<RecordID>>()
 
-  func hasSuspect(on session: RecordID) -> Bool { sessions.contains(session) }
+  package func hasSuspect(on session: RecordID) -> Bool { sessions.contains(session) }
 
   mutating func add(_ live: LiveExecution) {
     if live.phase == .running { sessions.insert(live.session) }

@@ -1,3 +1,4 @@
+import Definitions
 public import Messages
 public import Units
 
@@ -31,7 +32,7 @@ extension FreezeRequest {
 /// Decides what a freeze covers. A schedule is compared with the filters at each scheduled time.
 /// Jobs and queues cache the result in a flag, so that a grant evaluates no filter.
 extension StateMachine {
-  func covers(_ freeze: FreezeState, schedule index: Int) -> Bool {
+  package func covers(_ freeze: FreezeState, schedule index: Int) -> Bool {
     guard freeze.stopsSchedules, freeze.isPartial else { return freeze.stopsSchedules }
     guard let job = jobs.slot(of: schedules[index].job) else { return false }
     guard freeze.scope == .schedules else { return covers(freeze, job: job) }
@@ -59,7 +60,7 @@ extension StateMachine {
 
   /// Returns the longest-lasting freeze that keeps the job's executions in this queue from
   /// starting.
-  func freeze(stopping job: Int32, in queue: Int32) -> FreezeState? {
+  package func freeze(stopping job: Int32, in queue: Int32) -> FreezeState? {
     freezes.inForce.filter { covers($0, job: job) || covers($0, queue: queue) }
       .max { $0.end < $1.end }
   }

@@ -1,42 +1,43 @@
+import Definitions
 import Messages
-import Units
+package import Units
 
 /// A freeze, which stops scheduled runs, the start of executions, or both.
-struct FreezeState: Hashable, Sendable {
-  enum Scope: UInt8, Sendable, CaseIterable {
+package struct FreezeState: Hashable, Sendable {
+  package enum Scope: UInt8, Sendable, CaseIterable {
     case schedules = 1
     case queues = 2
     case everything = 3
     case modules = 4
   }
 
-  var id = RecordID.none
-  var scope = Scope.everything
-  var note = ""
-  var author = ""
-  var start = Instant.epoch
+  package var id = RecordID.none
+  package var scope = Scope.everything
+  package var note = ""
+  package var author = ""
+  package var start = Instant.epoch
   /// When the freeze ends automatically.
-  var until = Instant.distantFuture
-  var isPermanent = false
+  package var until = Instant.distantFuture
+  package var isPermanent = false
   /// When the freeze ended, or nil while it is active.
-  var ended: Instant?
-  var endedBy = ""
-  var leftOut: UInt64 = 0
-  var touches: UInt64 = 0
-  var filterText = ""
+  package var ended: Instant?
+  package var endedBy = ""
+  package var leftOut: UInt64 = 0
+  package var touches: UInt64 = 0
+  package var filterText = ""
   var filter = Filter()
   /// Whether a user has asked to run the scheduled runs that the freeze skipped.
-  var makesUp = false
+  package var makesUp = false
   /// The id of the first schedule whose skipped runs have yet to be started, or `none` if all
   /// schedules are done.
   var makeUpFrom = RecordID.none
-  var madeUp: UInt64 = 0
+  package var madeUp: UInt64 = 0
 
   var stopsSchedules: Bool { scope != .queues }
   var stopsQueues: Bool { scope != .schedules }
   var isPartial: Bool { scope == .modules || !filter.isEmpty }
   /// When the freeze ended or will end.
-  var end: Instant { ended ?? until }
+  package var end: Instant { ended ?? until }
 
   /// Returns whether the freeze skips a scheduled run. A run whose time falls within the freeze is
   /// skipped no matter how late it is decided. While the freeze is active, older runs are skipped
@@ -95,9 +96,9 @@ extension FreezeState {
 
 /// The active freezes and the most recently ended ones. The values that every grant and every
 /// scheduled run needs are precomputed.
-struct FreezeTable: Sendable {
+package struct FreezeTable: Sendable {
   /// All freezes, sorted by id.
-  private(set) var all: [FreezeState] = []
+  package private(set) var all: [FreezeState] = []
   /// Whether an active freeze keeps all executions from starting.
   private(set) var stopsQueues = false
   /// The active freezes that keep only some executions from starting.
@@ -108,7 +109,7 @@ struct FreezeTable: Sendable {
   /// No freeze skips a scheduled run at or after this time.
   private(set) var schedulesEnd = Instant.epoch
 
-  var inForce: [FreezeState] { all.filter { $0.ended == nil } }
+  package var inForce: [FreezeState] { all.filter { $0.ended == nil } }
 
   subscript(id: RecordID) -> FreezeState? { all.first { $0.id == id } }
 

@@ -1,10 +1,11 @@
+import Definitions
 import Messages
 import Units
 
 /// Begins and ends freezes. `Admission` and `fire` enforce them.
 extension StateMachine {
   static let maxFreezes = 16
-  static let maxEndedFreezes = 100
+  package static let maxEndedFreezes = 100
   static let maxFreeze = TimeSpan.hours(24 * 366)
   /// The maximum length of a note in bytes. It is short because every status and every waiting
   /// execution shows the note.
@@ -30,7 +31,7 @@ extension StateMachine {
       put(freeze, "freeze.started", by: command.principal, &output)
       noteStop(isPermanent: freeze.isPermanent, &output)
     }
-    return answer(output) { freeze.message.encoded() }
+    return answer(.freeze(freeze), &output)
   }
 
   /// Validates the end time of a freeze, a silence or a schedule's pause.
@@ -75,7 +76,7 @@ extension StateMachine {
       advanceMakeUp(&output)
       freeze = freezes[freeze.id] ?? freeze
     }
-    return answer(output) { freeze.message.encoded() }
+    return answer(.freeze(freeze), &output)
   }
 
   mutating func endDueFreezes(_ output: inout ApplyOutput) {

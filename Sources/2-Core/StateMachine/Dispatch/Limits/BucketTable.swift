@@ -1,20 +1,21 @@
+package import Definitions
 import HeapModule
-import Units
+package import Units
 
 /// The stored state of a gate: how much of its rate limit is used, and its hold. A gate without a
 /// bucket has its full burst available.
-struct Bucket: Sendable, Hashable {
+package struct Bucket: Sendable, Hashable {
   /// The name of the queue or pool that the bucket belongs to.
-  var owner = ""
-  var rate = Rate()
+  package var owner = ""
+  package var rate = Rate()
   /// When the full burst is available again. Each start adds one interval.
-  var refilled = Instant.epoch
-  var hold: Boxed<ActiveHold>?
+  package var refilled = Instant.epoch
+  package var hold: Boxed<ActiveHold>?
 
-  var heldUntil: Instant { hold?.value.until ?? .epoch }
+  package var heldUntil: Instant { hold?.value.until ?? .epoch }
   /// The time after which the bucket has no effect and can be removed.
   var end: Instant { max(refilled, heldUntil) }
-  var nextPermit: Instant { refilled - rate.interval * (rate.burst - 1) }
+  package var nextPermit: Instant { refilled - rate.interval * (rate.burst - 1) }
 
   func permits(of rate: Rate, at time: Instant) -> Int {
     guard rate == self.rate, refilled > time else { return Int(rate.burst) }
@@ -37,9 +38,19 @@ struct Bucket: Sendable, Hashable {
     hold?.value.write(to: &record)
     return record.bytes
   }
+
+  package init(
+    owner: String = "", rate: Rate = Rate(), refilled: Instant = Instant.epoch,
+    hold: Boxed<ActiveHold>? = nil
+  ) {
+    self.owner = owner
+    self.rate = rate
+    self.refilled = refilled
+    self.hold = hold
+  }
 }
 
-struct BucketTable: Sendable {
+package struct BucketTable: Sendable {
   private struct Alarm: Comparable, Sendable {
     var when: Instant
     var gate: GateID
@@ -51,15 +62,15 @@ struct BucketTable: Sendable {
 
   private var buckets = PartitionedDictionary<GateID, Bucket>()
   /// The gates whose holds have not ended.
-  private(set) var held: Set<GateID> = []
+  package private(set) var held: Set<GateID> = []
   private var openings = Heap<Alarm>()
   /// The removal timers. Each bucket has at least one, which is no later than the bucket's end.
   private var ends = Heap<Alarm>()
 
-  var isEmpty: Bool { buckets.count == 0 }
+  package var isEmpty: Bool { buckets.count == 0 }
   var nextOpening: Instant? { openings.min?.when }
 
-  subscript(gate: GateID) -> Bucket? { buckets[gate] }
+  package subscript(gate: GateID) -> Bucket? { buckets[gate] }
 
   mutating func change(
     _ gate: GateID, owner: String, at time: Instant, _ output: inout ApplyOutput,

@@ -2,8 +2,8 @@ import Messages
 import Units
 
 /// Identifies a gate, which restricts starts through a concurrency limit, a rate limit or a hold.
-struct GateID: Hashable, Comparable, Sendable, PartitionKey {
-  enum Kind: UInt64, Sendable {
+package struct GateID: Hashable, Comparable, Sendable, PartitionKey {
+  package enum Kind: UInt64, Sendable {
     case job = 1
     case queue = 2
     case pool = 3
@@ -22,11 +22,11 @@ struct GateID: Hashable, Comparable, Sendable, PartitionKey {
   /// The kind in the highest three bits, followed by the hash of the key.
   var key: UInt64
 
-  var kind: Kind? { Kind(rawValue: key >> 61) }
-  var partition: Int { Int(truncatingIfNeeded: (key ^ owner) & 0xFF) }
+  package var kind: Kind? { Kind(rawValue: key >> 61) }
+  package var partition: Int { Int(truncatingIfNeeded: (key ^ owner) & 0xFF) }
   var text: String { "\(String(owner, radix: 16))-\(String(key, radix: 16))" }
 
-  static func < (left: GateID, right: GateID) -> Bool {
+  package static func < (left: GateID, right: GateID) -> Bool {
     (left.owner, left.key) < (right.owner, right.key)
   }
 }
@@ -44,25 +44,25 @@ extension GateID {
 }
 
 /// A gate with its current limits, and the number of units that one start takes from it.
-struct Gate {
+package struct Gate {
   /// The reason why a gate is closed.
-  enum Obstacle: Int, Sendable, CaseIterable {
+  package enum Obstacle: Int, Sendable, CaseIterable {
     case full = 1
     case rate = 2
     case held = 3
   }
 
-  var id: GateID
+  package var id: GateID
   /// The key, or the name of the job, queue or pool.
-  var name = ""
-  var limit = Int.max
-  var inUse = 0
+  package var name = ""
+  package var limit = Int.max
+  package var inUse = 0
   var rate: Rate?
-  var units = 1
+  package var units = 1
 }
 
 /// A `RateLimit`, expressed as the interval between two starts.
-struct Rate: Hashable, Sendable {
+package struct Rate: Hashable, Sendable {
   var interval = TimeSpan.zero
   var burst: Int64 = 0
 }

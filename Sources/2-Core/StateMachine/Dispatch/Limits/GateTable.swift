@@ -1,29 +1,31 @@
-import Messages
-import Units
+package import Messages
+package import Units
 
 /// The state of all gates. Only `buckets` is stored. The rest is derived from the live executions.
-struct GateTable: Sendable {
-  struct PoolUse: Sendable {
-    var inUse = 0
+package struct GateTable: Sendable {
+  package struct PoolUse: Sendable {
+    package var inUse = 0
     /// The sum of the units that runs hold.
     var heldByRuns = 0
-    var holders: Set<RecordID> = []
+    package var holders: Set<RecordID> = []
+
+    package init() {}
   }
 
   /// The maximum number of distinct claim sets. Each set forms a group that every round of dispatch
   /// visits.
   static let maxClaimSets = 1_000
 
-  var buckets = BucketTable()
-  var lanes = LaneTree()
+  package var buckets = BucketTable()
+  package var lanes = LaneTree()
   /// The number of running executions for each concurrency key and fairness key.
   var running = PartitionedDictionary<GateID, Int>()
   /// The number of waiting executions for each fairness key.
   var waiting = PartitionedDictionary<GateID, Int>()
   /// The number of executions that pending batches have yet to create, for each fairness key.
   var uncreated: [GateID: Int] = [:]
-  var pools: [String: PoolUse] = [:]
-  var loans = PoolLoans()
+  package var pools: [String: PoolUse] = [:]
+  package var loans = PoolLoans()
   /// The first queued run that waits for attempts to return units of each pool. Only dispatch obeys it.
   var reservations: [GateID: (priority: UInt8, id: RecordID)] = [:]
   /// The first queued flow that waits for each full pool. It is derived together with `reservations`.
@@ -43,19 +45,19 @@ extension StateMachine {
   /// Returns whether any gate applies to the execution. For most executions none does, and they
   /// skip all other gate checks.
   @inline(__always)
-  func hasGates(_ slot: Int32) -> Bool {
+  package func hasGates(_ slot: Int32) -> Bool {
     let queue = executions[slot].queue
     return hasGatesBesideQueue(slot) || queues[queue].isGated || queues[queue].rate != nil
   }
 
   @inline(__always)
-  func hasGatesBesideQueue(_ slot: Int32) -> Bool {
+  package func hasGatesBesideQueue(_ slot: Int32) -> Bool {
     let job = Int(executions[slot].job)
     return !executions[slot].options.isEmpty || jobs.jobs[job].limits != nil
       || jobs.jobs[job].isGated
   }
 
-  func allGates(of slot: Int32, loans: PoolLoans? = nil) -> [Gate] {
+  package func allGates(of slot: Int32, loans: PoolLoans? = nil) -> [Gate] {
     let job = executions[slot].job
     var all = [queueGate(executions[slot].queue), jobGate(job)]
     // Executions created before the rate's key pointer was set have no key. They share one gate,
@@ -71,12 +73,12 @@ extension StateMachine {
     return all
   }
 
-  func queueGate(_ queue: Int32) -> Gate {
+  package func queueGate(_ queue: Int32) -> Gate {
     let name = queues[queue].name
     return Gate(id: GateID(.queue, named: name), name: name, rate: Rate(queues[queue].rate))
   }
 
-  func jobGate(_ job: Int32) -> Gate {
+  package func jobGate(_ job: Int32) -> Gate {
     Gate(
       id: GateID(.job, of: jobs[job: job].id.rawValue), name: jobs[job: job].name,
       rate: jobs[job: job].limits?.rate)
@@ -101,12 +103,12 @@ extension StateMachine {
 
   /// Returns whether a claim fits once attempts have ended. A claim that waits for a run must reserve
   /// nothing, because that run may need the reserved units in order to end.
-  func mayReserve(_ gate: Gate) -> Bool {
+  package func mayReserve(_ gate: Gate) -> Bool {
     gate.units + (gates.pools[gate.name]?.heldByRuns ?? 0) <= gate.limit
   }
 
   @inline(__always)
-  func isReservedForRun(_ gate: Gate, before slot: Int32) -> Bool {
+  package func isReservedForRun(_ gate: Gate, before slot: Int32) -> Bool {
     guard !gates.reservations.isEmpty, gate.units > 0, let run = gates.reservations[gate.id] else {
       return false
     }
@@ -114,7 +116,7 @@ extension StateMachine {
   }
 
   /// Returns the gates for the execution's keys, in the order of the levels of `LaneTree`.
-  func keyGates(of live: LiveExecution) -> [Gate] {
+  package func keyGates(of live: LiveExecution) -> [Gate] {
     guard let limits = live.options.limits else { return [] }
     let job = jobs[job: live.job].id.rawValue
     var found: [Gate] = []
@@ -137,7 +139,7 @@ extension StateMachine {
   }
 
   /// - Parameter owner: the slot of the queue or job that the key belongs to.
-  func keyGate(_ id: GateID, owner: Int32, name: String = "") -> Gate {
+  package func keyGate(_ id: GateID, owner: Int32, name: String = "") -> Gate {
     if id.kind == .runKey { return Gate(id: id, name: name) }
     if id.kind == .rateKey {
       return Gate(id: id, name: name, rate: jobs[job: owner].limits?.ratePerKey)
@@ -150,7 +152,7 @@ extension StateMachine {
 
   /// Returns the claims of the execution and of its job. If both claim the same pool, the larger
   /// claim counts.
-  func poolClaims(of slot: Int32) -> [PoolClaim] {
+  package func poolClaims(of slot: Int32) -> [PoolClaim] {
     var claims = jobs[job: executions[slot].job].limits?.pools ?? []
     for own in executions[slot].options.limits?.pools ?? [] { claims.raise(to: own) }
     return claims
@@ -158,7 +160,7 @@ extension StateMachine {
 
   /// Returns why the gate is closed, or nil if one more execution may pass after others have taken
   /// `planned` units.
-  func obstacle(at gate: Gate, planned: Int = 0) -> Gate.Obstacle? {
+  package func obstacle(at gate: Gate, planned: Int = 0) -> Gate.Obstacle? {
     let bucket = gates.buckets[gate.id] ?? Bucket()
     if bucket.heldUntil > time { return .held }
     if gate.inUse + planned + gate.units > gate.limit, gate.units > 0 { return .full }
@@ -166,13 +168,13 @@ extension StateMachine {
     return nil
   }
 
-  func firstClosed(of gates: [Gate]) -> (gate: Gate, obstacle: Gate.Obstacle)? {
+  package func firstClosed(of gates: [Gate]) -> (gate: Gate, obstacle: Gate.Obstacle)? {
     for gate in gates { if let obstacle = obstacle(at: gate) { return (gate, obstacle) } }
     return nil
   }
 
   /// Returns the virtual time that one start adds to the execution's fair share.
-  func shareStep(of live: LiveExecution) -> UInt64 {
+  package func shareStep(of live: LiveExecution) -> UInt64 {
     let own = live.options.limits ?? LimitOptions()
     let named = queues[live.queue].weights.first { $0.key == own.fairnessKey }?.weight
     let weight = named ?? (own.weight > 0 ? own.weight : jobs[job: live.job].limits?.weight ?? 0)

@@ -1,12 +1,13 @@
-import Messages
+import Definitions
+package import Messages
 import Units
 
 /// The gate settings of a job's definition: keys, rate limits and pool claims.
-final class JobLimits: Sendable {
+package final class JobLimits: Sendable {
   let perKey: Int
   let rate: Rate?
   let ratePerKey: Rate?
-  let pools: [PoolClaim]
+  package let pools: [PoolClaim]
   let weight: UInt32
   let concurrencyPointer: PayloadPointer?
   let ratePointer: PayloadPointer?
@@ -52,13 +53,13 @@ extension LiveExecution {
   }
 
   @inline(__always)
-  var share: RunShare { options.flow?.share ?? RunShare() }
+  package var share: RunShare { options.flow?.share ?? RunShare() }
 }
 
 extension StateMachine {
   /// Warns that live executions keep their keys, because apply cannot read their stored payloads. Call
   /// it before the change.
-  func warnings(aboutKeysOf job: Int32, changingTo new: Job) -> [Warning] {
+  package func warnings(aboutKeysOf job: Int32, changingTo new: Job) -> [Warning] {
     guard jobs[job: job].live > 0 else { return [] }
     let old = jobs[version: jobs[job: job].current].definition.message
     func keySources(_ job: Job) -> [String?] {

@@ -1,4 +1,4 @@
-import Units
+package import Units
 
 /// The ready executions that have keys. There is one tree for each group and priority. Below the
 /// root is a lane for each fairness key, below that a lane for each rate key, then one for each
@@ -7,37 +7,43 @@ import Units
 /// A lane keeps its open children in a heap. Closing a gate removes its lanes from their parents'
 /// heaps, at a cost that does not depend on how many executions wait in them. Like `ReadyIndex`,
 /// this type only affects the order of a leader's proposals.
-struct LaneTree: Sendable {
-  struct Rank: Comparable, Sendable {
+package struct LaneTree: Sendable {
+  package struct Rank: Comparable, Sendable {
     /// For a fair share, the virtual time of its next start. For a root, the virtual time of the
     /// last start.
-    var turn: UInt64 = 0
+    package var turn: UInt64 = 0
     /// The due time of the first execution that may start.
-    var due = Instant.epoch
-    var id = RecordID.none
+    package var due = Instant.epoch
+    package var id = RecordID.none
 
-    static func < (left: Rank, right: Rank) -> Bool {
+    package static func < (left: Rank, right: Rank) -> Bool {
       if left.turn != right.turn { return left.turn < right.turn }
       return left.due != right.due ? left.due < right.due : left.id < right.id
+    }
+
+    package init(turn: UInt64 = 0, due: Instant = Instant.epoch, id: RecordID = RecordID.none) {
+      self.turn = turn
+      self.due = due
+      self.id = id
     }
   }
 
   /// Execution counts. Index 0 counts those that may start, and the others are indexed by the raw
   /// value of their `Gate.Obstacle`.
-  typealias Counts = SIMD4<Int32>
+  package typealias Counts = SIMD4<Int32>
 
-  struct Lane: Sendable {
+  package struct Lane: Sendable {
     fileprivate(set) var counts = Counts.zero
-    fileprivate(set) var rank = Rank()
+    package fileprivate(set) var rank = Rank()
     /// The lane's gate. It has no kind for a root, for an execution, and for the share of
     /// executions without a fairness key.
-    fileprivate(set) var gate = GateID(owner: 0, key: 0)
-    fileprivate(set) var open: [Int32] = []
-    fileprivate(set) var parent: Int32 = -1
+    package fileprivate(set) var gate = GateID(owner: 0, key: 0)
+    package fileprivate(set) var open: [Int32] = []
+    package fileprivate(set) var parent: Int32 = -1
     /// The lane's index in its parent's `open`, or -1.
-    fileprivate(set) var position: Int32 = -1
+    package fileprivate(set) var position: Int32 = -1
     /// The execution's slot if the lane is a leaf, or -1.
-    fileprivate(set) var slot: Int32 = -1
+    package fileprivate(set) var slot: Int32 = -1
     fileprivate var indexAtGate: Int32 = -1
     fileprivate var obstacle: Gate.Obstacle?
 
@@ -51,9 +57,9 @@ struct LaneTree: Sendable {
   }
 
   /// The lanes that wait at the gate of a key.
-  struct WaitingList: Sendable {
+  package struct WaitingList: Sendable {
     /// The slot of the job or queue that the key belongs to.
-    var owner: Int32
+    package var owner: Int32
     var obstacle: Gate.Obstacle?
     var lanes: [Int32] = []
   }
@@ -66,23 +72,23 @@ struct LaneTree: Sendable {
   /// The inner lanes, indexed by parent and key.
   private var children = PartitionedDictionary<GateID, Int32>()
   private var leaves = PartitionedDictionary<RecordID, Int32>()
-  private(set) var lists = PartitionedDictionary<GateID, WaitingList>()
+  package private(set) var lists = PartitionedDictionary<GateID, WaitingList>()
   /// The trees that have gained their first startable execution or lost their last. The caller
   /// clears this list.
   var changedRoots: [(group: Int32, priority: UInt8, isOpen: Bool)] = []
 
-  var isEmpty: Bool { leaves.count == 0 }
+  package var isEmpty: Bool { leaves.count == 0 }
 
-  private(set) subscript(lane: Int32) -> Lane {
+  package private(set) subscript(lane: Int32) -> Lane {
     _read { yield chunks[Int(lane >> Self.chunkBits)][Int(lane & (1 << Self.chunkBits - 1))] }
     _modify { yield &chunks[Int(lane >> Self.chunkBits)][Int(lane & (1 << Self.chunkBits - 1))] }
   }
 
-  func root(of group: Int32, priority: UInt8) -> Int32? {
+  package func root(of group: Int32, priority: UInt8) -> Int32? {
     children[Self.name(Self.rootGate(group, priority), below: -1)]
   }
 
-  func counts(of group: Int32) -> Counts {
+  package func counts(of group: Int32) -> Counts {
     (UInt8(1)...9).compactMap { root(of: group, priority: $0) }.reduce(.zero) {
       $0 &+ self[$1].counts
     }

@@ -1,26 +1,23 @@
-import Messages
+import Definitions
+package import Messages
 
 /// The keys and claims of one execution.
-struct LimitOptions: Sendable, Hashable {
-  static let maxWeight: UInt32 = 1_000
-  static let maxKeyBytes = 256
-  static let maxClaims = 8
-
+package struct LimitOptions: Sendable, Hashable {
   /// Nil if neither the request nor the job defines the key. Empty if the payload has no value at
   /// the job's pointer.
-  var concurrencyKey: String?
+  package var concurrencyKey: String?
   var rateKey: String?
   var fairnessKey: String?
   /// The fairness weight, or 0 to use the job's.
   var weight: UInt32 = 0
   /// The pool claims in the execution's request.
-  var pools: [PoolClaim] = []
+  package var pools: [PoolClaim] = []
   /// The pool claims that the last attempt took. They are recorded because the job's claims may
   /// change while the attempt runs.
   var taken: [PoolClaim] = []
   /// Flags for the keys that came from the payload: 1 for concurrency, 2 for fairness. These keys
   /// are recomputed when the payload is replaced.
-  var fromPayload: UInt8 = 0
+  package var fromPayload: UInt8 = 0
 
   init() {}
 
@@ -31,15 +28,15 @@ struct LimitOptions: Sendable, Hashable {
     {
       return nil
     }
-    try Bounds.check(text: request.concurrencyKey, "\(path)concurrency_key", Self.maxKeyBytes)
-    try Bounds.check(text: request.fairnessKey, "\(path)fairness_key", Self.maxKeyBytes)
-    guard request.fairnessWeight <= Self.maxWeight else {
+    try Bounds.check(text: request.concurrencyKey, "\(path)concurrency_key", LimitCheck.maxKeyBytes)
+    try Bounds.check(text: request.fairnessKey, "\(path)fairness_key", LimitCheck.maxKeyBytes)
+    guard request.fairnessWeight <= LimitCheck.maxWeight else {
       throw .outOfRange(
         "\(path)fairness_weight", value: Int64(request.fairnessWeight), minimum: 1,
-        maximum: Int64(Self.maxWeight))
+        maximum: Int64(LimitCheck.maxWeight))
     }
-    guard request.pools.count <= Self.maxClaims else {
-      throw .tooMany("\(path)pools", count: request.pools.count, maximum: Self.maxClaims)
+    guard request.pools.count <= LimitCheck.maxClaims else {
+      throw .tooMany("\(path)pools", count: request.pools.count, maximum: LimitCheck.maxClaims)
     }
     if !request.concurrencyKey.isEmpty { concurrencyKey = request.concurrencyKey }
     if !request.fairnessKey.isEmpty { fairnessKey = request.fairnessKey }

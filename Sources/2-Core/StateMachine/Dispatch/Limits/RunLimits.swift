@@ -1,17 +1,17 @@
-import Messages
-import Units
+package import Messages
+package import Units
 
 /// The limits that a run holds from its beginning until its flow closes.
-struct HeldLimits: Sendable, Hashable {
+package struct HeldLimits: Sendable, Hashable {
   /// The `GateID.key` of the run's concurrency key, or 0 if the run has none.
   var key: UInt64 = 0
-  var pools: [PoolClaim] = []
+  package var pools: [PoolClaim] = []
 }
 
 /// The share of a part in the limits of its enclosing runs.
-struct RunShare: Sendable, Hashable {
+package struct RunShare: Sendable, Hashable {
   /// The nearest enclosing run that took pool units.
-  var lender = RecordID.none
+  package var lender = RecordID.none
   var ignoresWindows = false
   /// Whether the part's run was in progress on a host when that host was drained.
   var outlastsDrain = false
@@ -19,7 +19,7 @@ struct RunShare: Sendable, Hashable {
 
 /// The pool units that runs hold and lend. A run uses the units that it holds or the units that its
 /// parts have taken, whichever is more, and borrows them in turn from the run above it.
-struct PoolLoans: Sendable {
+package struct PoolLoans: Sendable {
   private struct Key: Sendable, Hashable {
     var run: RecordID
     var pool: String
@@ -38,7 +38,9 @@ struct PoolLoans: Sendable {
   ///   for itself.
   /// - Returns: the change in the number of units that are in use in the pool.
   @discardableResult
-  mutating func take(_ units: Int, of pool: String, in runs: [RecordID], isHeld: Bool = false)
+  package mutating func take(
+    _ units: Int, of pool: String, in runs: [RecordID], isHeld: Bool = false
+  )
     -> Int
   {
     runs.reduce(units) { change, run in

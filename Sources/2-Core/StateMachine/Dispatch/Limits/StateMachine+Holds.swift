@@ -1,22 +1,23 @@
-import Messages
-import Units
+import Definitions
+package import Messages
+package import Units
 
 /// A gate that a handler has closed temporarily.
-struct ActiveHold: Sendable, Hashable {
+package struct ActiveHold: Sendable, Hashable {
   static let maxCount = 10_000
   static let maxDuration = TimeSpan.hours(24)
 
   var gate: GateID
-  var name: String
+  package var name: String
   /// The job and queue of the execution that requested the hold.
-  var job: String
-  var queue: String
-  var execution: RecordID
-  var since: Instant
-  var until: Instant
+  package var job: String
+  package var queue: String
+  package var execution: RecordID
+  package var since: Instant
+  package var until: Instant
 
-  var id: String { gate.text }
-  var scope: Hold.Scope { gate.scope }
+  package var id: String { gate.text }
+  package var scope: Hold.Scope { gate.scope }
 
   func write(to record: inout RecordWriter) {
     for text in [name, job, queue] { record.text(text) }
@@ -46,7 +47,7 @@ extension GateID {
 }
 
 extension StateMachine {
-  var holds: [ActiveHold] {
+  package var holds: [ActiveHold] {
     gates.buckets.held.sorted().compactMap { gates.buckets[$0]?.hold?.value }
   }
 

@@ -1,16 +1,17 @@
+import Definitions
 import Messages
-import Units
+package import Units
 
 /// Lets a run hold its concurrency key and its pools as a whole (decision 0067).
 extension StateMachine {
   /// Returns a run followed by the runs from which it borrows.
-  func lenders(from run: RecordID) -> [RecordID] {
+  package func lenders(from run: RecordID) -> [RecordID] {
     guard run != .none, let next = flows[run]?.source.options.share.lender else { return [] }
     return [run] + lenders(from: next)
   }
 
   /// Returns the limits that a flow takes when it begins.
-  func limits(ofRun slot: Int32) -> HeldLimits {
+  package func limits(ofRun slot: Int32) -> HeldLimits {
     let live = executions[slot]
     guard let source = flows[live.id]?.source, source.options.runHoldsLimits,
       source.kind == .steps || source.kind == .hosts
@@ -38,7 +39,7 @@ extension StateMachine {
   }
 
   /// Returns the gates that keep a flow from taking its limits. The gate of its key comes first.
-  func closedGates(ofRun slot: Int32, _ limits: HeldLimits) -> [Gate] {
+  package func closedGates(ofRun slot: Int32, _ limits: HeldLimits) -> [Gate] {
     guard !mutations.contains(.interleavesRuns) else { return [] }
     let pools = limits.pools.map { poolGate($0, for: slot, gates.loans) }.filter {
       obstacle(at: $0) != nil

@@ -1,8 +1,9 @@
-import Messages
-import Units
+package import Definitions
+package import Messages
+package import Units
 
 /// Which work may start on a host, from the most to the least.
-enum HostAvailability: UInt8, Sendable {
+package enum HostAvailability: UInt8, Sendable {
   case open
   /// Only the parts of runs with `RunShare.outlastsDrain` may start.
   case finishingRuns
@@ -10,15 +11,15 @@ enum HostAvailability: UInt8, Sendable {
 }
 
 /// The maintenance of one host.
-struct HostMaintenance: StoredResource {
-  static let keyKind = Keys.Kind.maintenance
-  static let kind = Refusal.ResourceKind.host
+package struct HostMaintenance: StoredResource {
+  package static let keyKind = Keys.Kind.maintenance
+  package static let kind = Refusal.ResourceKind.host
 
-  var id: RecordID
-  var host: String
-  var start: Instant
-  var end = Instant.distantFuture
-  var isPermanent = false
+  package var id: RecordID
+  package var host: String
+  package var start: Instant
+  package var end = Instant.distantFuture
+  package var isPermanent = false
   var note = ""
   var author = ""
   /// The runs that may still finish on the host. Once this list is empty, it stays empty.
@@ -26,18 +27,18 @@ struct HostMaintenance: StoredResource {
   /// When `runs` is next brought up to date.
   var check = Instant.distantFuture
 
-  var name: String { String(HostTable.key(host)) }
-  var version: UInt64 { 1 }
-  var until: Instant? { end == .distantFuture ? nil : end }
+  package var name: String { String(HostTable.key(host)) }
+  package var version: UInt64 { 1 }
+  package var until: Instant? { end == .distantFuture ? nil : end }
   var wake: Instant { min(end, check) }
 
-  var message: Pause {
+  package var message: Pause {
     Pause(note: note, author: author, startTime: start, untilTime: until, permanent: isPermanent)
   }
 }
 
 extension HostMaintenance {
-  init?(_ id: RecordID, _ bytes: Bytes) {
+  package init?(_ id: RecordID, _ bytes: Bytes) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }
     self.init(
@@ -47,7 +48,7 @@ extension HostMaintenance {
     if record.isDamaged { return nil }
   }
 
-  func encoded() -> Bytes {
+  package func encoded() -> Bytes {
     var record = RecordWriter()
     record.byte(1)
     record.text(host)
@@ -61,17 +62,17 @@ extension HostMaintenance {
 }
 
 /// The hosts in maintenance and their timer. A change takes O(n).
-struct MaintenanceTable: Sendable {
+package struct MaintenanceTable: Sendable {
   private(set) var records = ResourceTable<HostMaintenance>()
   private(set) var soonest = Instant.distantFuture
 
-  var all: [HostMaintenance] { records.all }
+  package var all: [HostMaintenance] { records.all }
 
-  subscript(host: String) -> HostMaintenance? {
+  package subscript(host: String) -> HostMaintenance? {
     all.isEmpty ? nil : records.index(named: String(HostTable.key(host))).map { records[$0] }
   }
 
-  func availability(of host: String) -> HostAvailability {
+  package func availability(of host: String) -> HostAvailability {
     self[host].map { $0.runs.isEmpty ? .closed : .finishingRuns } ?? .open
   }
 

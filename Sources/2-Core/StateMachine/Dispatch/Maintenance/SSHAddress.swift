@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -34,7 +35,7 @@ extension StateMachine {
   }
 
   /// Returns the maintenance that keeps this work from starting on any worker. O(maintenances).
-  func remoteMaintenance(holding kind: ReadyIndex.KindName) -> HostMaintenance? {
+  package func remoteMaintenance(holding kind: ReadyIndex.KindName) -> HostMaintenance? {
     guard kind.requirements?.addresses.isEmpty == false else { return nil }
     return hosts.maintenance.all.first {
       ($0.runs.isEmpty || !kind.outlastsDrain) && connects(kind, to: $0.host)

@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -39,7 +40,7 @@ extension StateMachine {
       (new.note, new.author) = (request.note.isEmpty ? new.note : request.note, command.principal)
       begin(new, holdsSteps: request.holdSteps, &output)
     }
-    return answer(output) { hosts.maintenance[request.host]?.message.encoded() ?? [] }
+    return answer(.maintenance(host: request.host), &output)
   }
 
   private mutating func begin(_ new: HostMaintenance, holdsSteps: Bool, _ output: inout ApplyOutput)
@@ -174,19 +175,5 @@ extension StateMachine {
     for member in flows[id]?.members ?? [] where !member.isOver {
       exemptFromDrain(member.execution, &output)
     }
-  }
-
-  /// Returns the hosts that need attention: those that are away, unless they left during a maintenance
-  /// that has yet to reach its end time, and those whose maintenance seems to be forgotten.
-  func missedHosts(at now: Instant) -> [AlertReport.AbsentHost] {
-    let absent = absentHosts.filter { host in
-      hosts.maintenance[host.name].map { $0.until ?? now <= now || host.since < $0.start } ?? true
-    }
-    let names = Set(absent.map(\.name))
-    let forgotten = hosts.maintenance.all.filter {
-      $0.until == nil && !$0.isPermanent && now - $0.start >= JobStop.usualLimit
-        && !names.contains($0.host)
-    }
-    return absent + forgotten.map { .init(name: $0.host, since: $0.start, isDrained: true) }
   }
 }

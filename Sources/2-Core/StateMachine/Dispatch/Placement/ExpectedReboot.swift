@@ -1,13 +1,14 @@
+import Definitions
 import Messages
 import Units
 
 /// The state of an attempt whose command reboots its host.
-struct ExpectedReboot: Hashable, Sendable {
+package struct ExpectedReboot: Hashable, Sendable {
   var host: String
   /// The host's last known boot ID when the attempt started.
   var bootID: Hash128
   /// How the command ended. Once this is set, the attempt has no session.
-  var attempt: AttemptRecord?
+  package var attempt: AttemptRecord?
   var result = FailureResult(bytes: [], contentType: "")
   var hasBooted = false
 
@@ -33,10 +34,10 @@ extension ExpectedReboot {
 }
 
 extension LiveExecution {
-  var awaitsReboot: Bool { reboot?.attempt != nil }
+  package var awaitsReboot: Bool { reboot?.attempt != nil }
 
   /// Whether the launcher cannot reach the host, as is to be expected while the host reboots.
-  var isCutOffByReboot: Bool { reboot != nil && stopFailure != nil && cancelling == nil }
+  package var isCutOffByReboot: Bool { reboot != nil && stopFailure != nil && cancelling == nil }
 }
 
 extension AttemptRecord {

@@ -1,31 +1,33 @@
+package import Definitions
 import Messages
 import Units
 
 /// A kind of work that a run of a job contains, and the number of hosts that it needs.
-struct HostDemand: Hashable {
-  var kind: ReadyIndex.KindName
+package struct HostDemand: Hashable {
+  package var kind: ReadyIndex.KindName
   /// `Int.max` stands for all matching hosts.
-  var hosts: Int
+  package var hosts: Int
 
-  var selectors: [LabelSelector] { kind.requirements?.selectors ?? [] }
+  package var selectors: [LabelSelector] { kind.requirements?.selectors ?? [] }
+
+  package init(kind: ReadyIndex.KindName, hosts: Int) {
+    self.kind = kind
+    self.hosts = hosts
+  }
 }
 
 /// Determines on which hosts a job can run, including its steps at any depth.
 extension StateMachine {
   private static let maxDemandJobs = 200
 
-  func demands(ofJob job: Int32, queue: Int32? = nil) -> [HostDemand] {
+  package func demands(ofJob job: Int32, queue: Int32? = nil) -> [HostDemand] {
     let current = jobs[job: job].current
     return demands(of: current, in: queue ?? jobs[version: current].queue, nil)
   }
 
-  func demands(ofSchedule index: Int) -> [HostDemand] {
-    jobs.slot(of: schedules[index].job).map {
-      demands(ofJob: $0, queue: ownQueue(ofSchedule: index))
-    } ?? []
-  }
-
-  func demands(of version: Int32, in queue: Int32, _ rule: PlacementRule?, onlyStep: String? = nil)
+  package func demands(
+    of version: Int32, in queue: Int32, _ rule: PlacementRule?, onlyStep: String? = nil
+  )
     -> [HostDemand]
   {
     var (parts, found) = ([(version, queue, rule, 1)], [HostDemand]())
@@ -71,12 +73,12 @@ extension StateMachine {
       }
   }
 
-  func isServed(_ demand: HostDemand, by workers: [SessionState]) -> Bool {
+  package func isServed(_ demand: HostDemand, by workers: [SessionState]) -> Bool {
     workers.contains { mayRun(demand.kind, on: $0) }
   }
 
   /// Whether the work can run on an added host that no worker in service reaches, apart from `own`.
-  func isOnlyRoute(_ own: [SessionState], for demand: HostDemand) -> Bool {
+  package func isOnlyRoute(_ own: [SessionState], for demand: HostDemand) -> Bool {
     addedHosts(for: demand.kind).contains { host in
       func reaches(_ worker: SessionState) -> Bool {
         serves(worker, host)
@@ -96,7 +98,7 @@ extension StateMachine {
   }
 
   /// Whether too few hosts remain in service for the work without `own`.
-  func depends(_ demand: HostDemand, on own: [SessionState]) -> Bool {
+  package func depends(_ demand: HostDemand, on own: [SessionState]) -> Bool {
     guard losesHost(demand, without: own) else { return false }
     if connects(demand.kind, to: own[0].hostLabel) { return true }
     var names: Set = [Bytes(own[0].hostLabel.utf8)]
@@ -108,7 +110,7 @@ extension StateMachine {
   }
 
   /// Returns the maintenance that leaves a job without a host. A fleet run goes on with other hosts.
-  func maintenance(stopping job: Int32, queue: Int32) -> HostMaintenance? {
+  package func maintenance(stopping job: Int32, queue: Int32) -> HostMaintenance? {
     guard !hosts.maintenance.all.isEmpty else { return nil }
     let all = demands(ofJob: job, queue: queue)
     let stranded = all.filter { demand in
@@ -120,41 +122,5 @@ extension StateMachine {
       stranded.contains { losesHost($0, without: workers(onHost: one.host)) }
         || all.contains { connects($0.kind, to: one.host) }
     }.min { $0.end < $1.end }
-  }
-}
-
-/// Evaluates the `host` terms of a filter over jobs or schedules. Their values are written like `--on`.
-struct HostFilter {
-  private var selected: [String: (names: [String], workers: [SessionState])] = [:]
-
-  init(_ filter: Filter, in machine: StateMachine) {
-    for term in filter.terms where term.field == "host" {
-      guard let selector = try? LabelSelector(HostSelector.text([term.text]), "") else { continue }
-      let names = machine.hostNames(matching: selector)
-      selected[term.text] = (selector.namedHosts, names.flatMap(machine.workers(onHost:)))
-    }
-  }
-
-  static func check(_ filter: Filter) throws(Failure) {
-    for term in filter.terms where term.field == "host" {
-      let isEquality = term.op == .equal || term.op == .notEqual
-      let selector = HostSelector.text([term.text])
-      guard let problem = isEquality ? LabelSelector.problem(of: selector) : "use = or !=" else {
-        continue
-      }
-      throw .field(
-        "filter", .fieldInvalid, "invalid filter for the hosts '\(term.text)': \(problem)")
-    }
-  }
-
-  /// A job matches if it can run on one of the hosts, or if it names one that may not exist.
-  func value(_ demands: [HostDemand], in machine: StateMachine) -> Filter.Value {
-    let named = demands.flatMap(\.selectors).flatMap(\.namedHosts)
-    let matching = selected.filter { _, hosts in
-      named.contains(where: hosts.names.contains)
-        || demands.contains { machine.isServed($0, by: hosts.workers) }
-    }
-    let work = demands.count * selected.values.reduce(10) { $0 + 4 * $1.workers.count }
-    return .among(Array(matching.keys), work: work)
   }
 }

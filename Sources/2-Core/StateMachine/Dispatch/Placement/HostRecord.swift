@@ -1,9 +1,10 @@
-import Units
+import Definitions
+package import Units
 
 /// The stored state of a host. It holds the host's recent boots, so that `Job.at_boot` runs once
 /// per boot however often the workers restart, and whether the host stays listed while it has no
 /// worker.
-struct HostRecord: Hashable, Sendable {
+package struct HostRecord: Hashable, Sendable {
   struct Boot: Hashable, Sendable {
     var id: Hash128
     /// Jobs that were created or changed later do not run for this boot.
@@ -14,16 +15,16 @@ struct HostRecord: Hashable, Sendable {
   }
 
   /// A host's entry in the list of hosts.
-  struct Listing: Hashable, Sendable {
-    var name: String
-    var joined: Instant
+  package struct Listing: Hashable, Sendable {
+    package var name: String
+    package var joined: Instant
     /// Whether the host stays listed until a user forgets it.
     var isPermanent = false
     /// When a worker last closed its session, or was declared lost.
-    var left = Instant.epoch
+    package var left = Instant.epoch
     /// Whether that session was lost, rather than closed.
-    var isLost = false
-    var expires: Instant?
+    package var isLost = false
+    package var expires: Instant?
   }
 
   /// When a worker last reported its boot, or left.
@@ -31,7 +32,7 @@ struct HostRecord: Hashable, Sendable {
   /// The recent boots, oldest first. More than one is kept, because two machines may use the same
   /// name.
   var boots: [Boot] = []
-  var listing: Listing?
+  package var listing: Listing?
   /// The boot jobs of an added host at its last test. They are due for the next boot that a test finds.
   var nextJobs: [RecordID] = []
 

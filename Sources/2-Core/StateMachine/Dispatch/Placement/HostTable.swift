@@ -1,21 +1,21 @@
-import Units
+package import Units
 
 /// The host records, keyed by the hash of the host's name.
-struct HostTable: Sendable {
+package struct HostTable: Sendable {
   /// Beyond this limit, the least important record is evicted.
   static let maxHosts = 20_000
   private static let maxExpiriesPerEntry = 1_000
 
-  private(set) var records: [UInt64: HostRecord] = [:]
+  package private(set) var records: [UInt64: HostRecord] = [:]
   /// When the next host expires from the list.
-  private(set) var soonestExpiry: Instant?
-  var maintenance = MaintenanceTable()
+  package private(set) var soonestExpiry: Instant?
+  package var maintenance = MaintenanceTable()
 
-  var added = AddedHostTable()
+  package var added = AddedHostTable()
 
-  static func key(_ name: String) -> UInt64 { Hash128(of: Bytes(name.utf8)).low }
+  package static func key(_ name: String) -> UInt64 { Hash128(of: Bytes(name.utf8)).low }
 
-  subscript(name: String) -> HostRecord? { records[HostTable.key(name)] }
+  package subscript(name: String) -> HostRecord? { records[HostTable.key(name)] }
 
   mutating func put(_ record: HostRecord, named name: String, _ output: inout ApplyOutput) {
     let key = HostTable.key(name)
@@ -98,4 +98,8 @@ struct HostTable: Sendable {
       set(record, key, &output)
     }
   }
+}
+
+extension StateMachine {
+  package static let maxNamesPerHost = 100
 }

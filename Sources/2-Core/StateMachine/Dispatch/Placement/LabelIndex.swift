@@ -1,4 +1,5 @@
-import Messages
+package import Definitions
+package import Messages
 import Units
 
 /// Maps each label to the sessions that have it, so that `host = db1` does not have to be compared
@@ -7,11 +8,7 @@ struct LabelIndex: Sendable {
   private var sessions: [Hash128: [RecordID]] = [:]
 
   /// The key of the sessions that have no labels from an added host.
-  static let noHostLabels = key("", "")
-
-  static func key(_ name: String, _ value: String) -> Hash128 {
-    Hash128(of: Bytes(name.utf8) + [0] + value.utf8)
-  }
+  static let noHostLabels = LabelSelector.key("", "")
 
   mutating func add(_ session: SessionState) {
     for key in LabelIndex.keys(of: session) {
@@ -35,8 +32,40 @@ struct LabelIndex: Sendable {
 
   private static func keys(of session: SessionState) -> Set<Hash128> {
     Set(
-      session.allLabels.map { key($0.key, $0.value) } + [
-        key(SessionState.hostKey, session.hostLabel)
+      session.allLabels.map { LabelSelector.key($0.key, $0.value) } + [
+        LabelSelector.key(LabelSelector.hostKey, session.hostLabel)
       ] + (session.hostLabels.isEmpty ? [noHostLabels] : []))
+  }
+}
+
+extension LabelSelector {
+  /// Returns whether a worker matches. A missing label counts as empty, and only whole numbers can
+  /// be compared by order.
+  package func matches(_ session: borrowing SessionState) -> Bool {
+    let (labels, host, name) = (session.allLabels, session.hostLabel, session.name)
+    return filter.verdict { term in
+      var value = term.field == LabelSelector.hostKey ? host : labels.value(of: term.field)
+      if value.isEmpty, term.field == SessionState.nameKey { value = name }
+      if term.op == .equal || term.op == .notEqual || term.op == .has { return .bytes(value) }
+      return UInt64(value).map { .number($0) } ?? .none
+    } == true
+  }
+}
+
+extension SessionState {
+  /// The key with which the placement of a step names the worker that has its workspace.
+  static let nameKey = "carillon_workspace_worker"
+
+  /// The worker's own labels, after those of its host that they do not replace.
+  package var allLabels: [Label] {
+    guard !hostLabels.isEmpty else { return labels }
+    let own = labels.map(\.key)
+    return hostLabels.filter { !own.hasBytes(of: $0.key) } + labels
+  }
+
+  /// The value of the label `host`, which every worker has.
+  public var hostLabel: String {
+    let own = labels.value(of: LabelSelector.hostKey)
+    return !own.isEmpty ? own : host.isEmpty ? name : host
   }
 }

@@ -1,13 +1,14 @@
-import Messages
+package import Definitions
+package import Messages
 import Units
 
 /// The parsed `Placement` of a job or an execution. It is a class, so that it takes only one word
 /// in each live execution.
-final class PlacementRule: Sendable, Hashable {
-  let required: LabelSelector?
-  let preferred: LabelSelector?
+package final class PlacementRule: Sendable, Hashable {
+  package let required: LabelSelector?
+  package let preferred: LabelSelector?
   /// The placement that the job had when the execution's run was fixed. It replaces the job's.
-  let fixed: Placement?
+  package let fixed: Placement?
   /// The rule without `fixed`, if that is set.
   private let own: PlacementRule?
   /// The encoded selectors. Rules are compared by these bytes, because strings that are equivalent
@@ -35,9 +36,9 @@ final class PlacementRule: Sendable, Hashable {
 
   /// The rule as the execution requested it, without the fixed placement. Users see this rule,
   /// and children inherit it.
-  var requested: PlacementRule? { fixed == nil ? self : own }
+  package var requested: PlacementRule? { fixed == nil ? self : own }
 
-  static func on(host: String, worker: String = "") -> PlacementRule? {
+  package static func on(host: String, worker: String = "") -> PlacementRule? {
     func term(_ key: String, _ value: String) -> String {
       let escaped = value.utf8.flatMap {
         "\\\"".utf8.contains($0) ? [UInt8(ascii: "\\"), $0] : [$0]
@@ -45,10 +46,10 @@ final class PlacementRule: Sendable, Hashable {
       return "\(key) = \"\(String(decoding: escaped, as: UTF8.self))\""
     }
     let named = worker.isEmpty ? "" : " AND " + term(SessionState.nameKey, worker)
-    return try? PlacementRule(Placement(required: term(SessionState.hostKey, host) + named))
+    return try? PlacementRule(Placement(required: term(LabelSelector.hostKey, host) + named))
   }
 
-  var message: Placement {
+  package var message: Placement {
     Placement(required: required?.text ?? "", preferred: preferred?.text ?? "")
   }
 
@@ -65,7 +66,7 @@ final class PlacementRule: Sendable, Hashable {
     return rule
   }
 
-  static func == (left: PlacementRule, right: PlacementRule) -> Bool {
+  package static func == (left: PlacementRule, right: PlacementRule) -> Bool {
     guard left.bytes == right.bytes else { return false }
     guard let one = left.fixed, let other = right.fixed else {
       return left.fixed == nil && right.fixed == nil
@@ -73,7 +74,7 @@ final class PlacementRule: Sendable, Hashable {
     return one.hasSameBytes(as: other)
   }
 
-  func hash(into hasher: inout Hasher) {
+  package func hash(into hasher: inout Hasher) {
     hasher.combine(bytes)
     hasher.combine(fixed?.required)
   }

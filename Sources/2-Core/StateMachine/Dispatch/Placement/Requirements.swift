@@ -1,11 +1,12 @@
+package import Definitions
 import Messages
-import Units
+package import Units
 
 /// The requirements that an execution places on a worker, in addition to its queue, its handler and
 /// its runtime.
-final class Requirements: Sendable, Hashable {
+package final class Requirements: Sendable, Hashable {
   /// The first requirement that a worker does not meet.
-  enum Gap: Hashable, Sendable {
+  package enum Gap: Hashable, Sendable {
     case labels
     case feature(WorkerFeature)
     case user(String)
@@ -36,8 +37,8 @@ final class Requirements: Sendable, Hashable {
   }
 
   private let parts: Parts
-  let selectors: [LabelSelector]
-  let preferred: LabelSelector?
+  package let selectors: [LabelSelector]
+  package let preferred: LabelSelector?
 
   private init(_ parts: Parts) {
     self.parts = parts
@@ -108,7 +109,7 @@ final class Requirements: Sendable, Hashable {
   }
 
   /// Whether a machine version knows none of these requirements.
-  func isEmpty(at version: UInt32) -> Bool {
+  package func isEmpty(at version: UInt32) -> Bool {
     !version.follows(.limitsAreRequired) && parts == Parts(ownLimits: parts.ownLimits)
   }
 
@@ -117,7 +118,7 @@ final class Requirements: Sendable, Hashable {
     parts.isLaunched && parts.launchers.count == 1 ? parts.launchers[0] : nil
   }
   var addresses: [SSHAddress] { parts.addresses }
-  var isCommand: Bool { parts.features.first == .commands }
+  package var isCommand: Bool { parts.features.first == .commands }
   var needsSecrets: Bool { parts.features.contains(.secrets) }
   var needsWorkspace: Bool { parts.features.contains(.workspace) }
 
@@ -126,12 +127,12 @@ final class Requirements: Sendable, Hashable {
   var namesHosts: Bool { selectors.contains { !$0.matches(SessionState()) } }
 
   /// Whether the work may run on the added hosts that match its selectors.
-  var selectsAddedHosts: Bool { parts.reachesSSHHosts && !selectors.isEmpty || namesHosts }
+  package var selectsAddedHosts: Bool { parts.reachesSSHHosts && !selectors.isEmpty || namesHosts }
 
   /// Whether the job's users care which host it runs on.
   var concernsHost: Bool { isCommand || !parts.rules.isEmpty }
 
-  func gap(of session: borrowing SessionState, at version: UInt32) -> Gap? {
+  package func gap(of session: borrowing SessionState, at version: UInt32) -> Gap? {
     for selector in selectors where !selector.matches(session) { return .labels }
     if session.isStandIn, !isCommand { return .feature(.commands) }
     let features = session.capabilities.features
@@ -172,11 +173,11 @@ final class Requirements: Sendable, Hashable {
     return parts.users.first { !users.hasBytes(of: $0) && !users.hasBytes(of: "*") }.map(Gap.user)
   }
 
-  static func == (left: Requirements, right: Requirements) -> Bool {
+  package static func == (left: Requirements, right: Requirements) -> Bool {
     left === right || left.parts == right.parts
   }
 
-  func hash(into hasher: inout Hasher) { hasher.combine(parts) }
+  package func hash(into hasher: inout Hasher) { hasher.combine(parts) }
 }
 
 extension [String] {

@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -49,7 +50,7 @@ extension StateMachine {
   }
 
   /// Returns the job's kind of work, or nil unless it is an enabled boot job.
-  func bootKind(of job: Int32) -> ReadyIndex.KindName? {
+  package func bootKind(of job: Int32) -> ReadyIndex.KindName? {
     let current = jobs[job: job].current
     guard jobs[version: current].runsAtBoot, jobs[version: current].definition.isEnabled,
       !isWatched(job: job)
@@ -106,7 +107,7 @@ extension StateMachine {
   }
 
   /// Whether a worker is able and permitted to run a kind of work.
-  func mayRun(_ kind: ReadyIndex.KindName, on session: SessionState) -> Bool {
+  package func mayRun(_ kind: ReadyIndex.KindName, on session: SessionState) -> Bool {
     let queue = queues[kind.queue].name
     guard session.canRun(kind, from: queue, at: version) else { return false }
     if session.isStandIn { return !addedHosts(for: kind, named: session.host).isEmpty }

@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -8,12 +9,12 @@ extension SessionState {
 
   var isEphemeral: Bool { labels.value(of: "ephemeral") == "true" }
 
-  var isLeaving: Bool { capabilities.features.hasBytes(of: WorkerFeature.leaving) }
+  package var isLeaving: Bool { capabilities.features.hasBytes(of: WorkerFeature.leaving) }
 
   var runsOnlyLaunchers: Bool { capabilities.features.hasBytes(of: WorkerFeature.launchersOnly) }
 
   /// Whether a user chose the host's name explicitly, as `worker join-command` does.
-  var hasNamedHost: Bool { !labels.value(of: SessionState.hostKey).isEmpty }
+  var hasNamedHost: Bool { !labels.value(of: LabelSelector.hostKey).isEmpty }
 }
 
 /// Tracks hosts as they come and go. A host's sessions determine whether it is online, and its
@@ -24,7 +25,7 @@ extension StateMachine {
   private static let timeListedWhileAway = TimeSpan.hours(1)...TimeSpan.hours(7 * 24)
 
   /// Returns the indexes of the host's sessions, oldest first.
-  func sessions(onHost name: String) -> [Int] {
+  package func sessions(onHost name: String) -> [Int] {
     guard let rule = PlacementRule.on(host: name), !name.isEmpty else { return [] }
     return sessions.candidates(for: .of(nil, rule))
   }
@@ -77,7 +78,7 @@ extension StateMachine {
   }
 
   /// Unlisted hosts, such as those of library workers, are known while fleet runs wait for them.
-  func knows(host name: String) -> Bool {
+  package func knows(host name: String) -> Bool {
     hosts[name]?.listing != nil || !sessions(onHost: name).isEmpty || !flows.departed[name].isEmpty
       || hosts.maintenance[name] != nil
       || hosts.added[name] != nil
@@ -110,12 +111,7 @@ extension StateMachine {
       try commit(change, &output)
     }
     removeAddedHost(name, &output)
-    if stays {
-      return answer(output) {
-        ForgetHostResponse(warnings: Rendering.warnings(aboutKeeping: name, without: labels, self))
-          .encoded()
-      }
-    }
+    if stays { return answer(.forgottenHost(name, labels: labels), &output) }
     for worker in workers { endIfSilentAndIdle(worker.id, &output) }
     if notificationState.silences.find(host: name) != nil || hosts.maintenance[name]?.until != nil {
       // The finding would otherwise outlast the silence by minutes, and be announced.
@@ -130,8 +126,51 @@ extension StateMachine {
       $1.source.options.runHasSite && $1.progress.hostCheck != .epoch
     }
     for id in watching.keys.sorted() { checkSiteSoon(of: id, &output) }
-    return answer(output) {
-      ForgetHostResponse(warnings: Rendering.warnings(aboutForgetting: name, in: self)).encoded()
+    return answer(.forgottenHost(name, labels: nil), &output)
+  }
+}
+
+/// Makes waiting executions follow changes to their job's placement, although they keep the rest of
+/// their definition.
+///
+/// An edit changes the job's older versions rather than its executions. Its cost therefore does not
+/// grow with the number of waiting executions, and it also applies to running ones that return to
+/// the queue. Two kinds of execution do not follow:
+/// - An execution with its own required placement, which was meant to narrow the old placement and
+///   might contradict the new one. `at_boot` runs are of this kind.
+/// - A fixed execution, which has been approved or is part of a flow that has begun.
+extension StateMachine {
+  /// Gives the job's older versions the placement of `definition`, and returns the versions that
+  /// changed. Call it before `definition` becomes the newest one.
+  mutating func moveVersions(of job: Int32, to definition: JobDefinition) -> [Int32] {
+    guard version.follows(settled: .waitingWorkMoves), jobs[job: job].live > 0 else { return [] }
+    let placement = definition.message.placement.orEmpty
+    guard !placement.hasSameBytes(as: jobs[version: jobs[job: job].current].placement) else {
+      return []
     }
+    let moved = jobs[job: job].versions.filter {
+      jobs[version: $0].live > 0
+        && jobs[version: $0].definition.policy.requests?.value.approval == nil
+    }
+    for version in moved { jobs[version: version].move(to: placement) }
+    return moved.sorted { jobs[version: $0].number < jobs[version: $1].number }
+  }
+}
+
+extension Placement {
+  /// Compares bytes, because strings that are equivalent in Unicode can still select different
+  /// workers.
+  func hasSameBytes(as other: Placement) -> Bool {
+    required.utf8.elementsEqual(other.required.utf8)
+      && preferred.utf8.elementsEqual(other.preferred.utf8)
+  }
+
+  func write(to record: inout RecordWriter) {
+    record.text(required)
+    record.text(preferred)
+  }
+
+  init(from record: inout RecordReader) {
+    self.init(required: record.text(), preferred: record.text())
   }
 }

@@ -1,10 +1,11 @@
-import Messages
-import Units
+import Definitions
+package import Messages
+package import Units
 
 /// Finds the known hosts that a run on all hosts leaves out, although its selectors match them.
 extension StateMachine {
   /// - Parameter members: the hosts that the run has selected.
-  func omittedHosts(_ search: HostSearch, _ target: Target, besides members: [FlowMember])
+  package func omittedHosts(_ search: HostSearch, _ target: Target, besides members: [FlowMember])
     -> [OmittedHosts]
   {
     guard version.follows(settled: .namedOmissions), target.mode == .all else { return [] }
@@ -40,7 +41,7 @@ extension StateMachine {
 
 extension OmittedHosts {
   /// Returns nil if there are no names.
-  init?(_ reason: Reason, _ names: [Bytes]) {
+  package init?(_ reason: Reason, _ names: [Bytes]) {
     guard !names.isEmpty else { return nil }
     let first = names.sorted { $0.lexicographicallyPrecedes($1) }.prefix(
       StateMachine.maxNamesPerHost)

@@ -1,30 +1,31 @@
-import Messages
-import Units
+package import Definitions
+package import Messages
+package import Units
 
 /// The definition of a pool. The gates in `Limits` count its units.
-struct PoolState: StoredResource {
-  static let keyKind = Keys.Kind.pool
-  static let kind = Refusal.ResourceKind.pool
+package struct PoolState: StoredResource {
+  package static let keyKind = Keys.Kind.pool
+  package static let kind = Refusal.ResourceKind.pool
   static let maxCount = 1_000
 
-  var id = RecordID.none
-  var definition: Pool
+  package var id = RecordID.none
+  package var definition: Pool
 
   init(_ definition: Pool) { self.definition = definition }
 
-  init?(_ id: RecordID, _ bytes: Bytes) {
+  package init?(_ id: RecordID, _ bytes: Bytes) {
     guard let definition = try? Pool(decoding: bytes) else { return nil }
     (self.id, self.definition) = (id, definition)
   }
 
-  var name: String { definition.name }
-  var version: UInt64 { definition.version }
+  package var name: String { definition.name }
+  package var version: UInt64 { definition.version }
 
-  var message: Pool {
+  package var message: Pool {
     var message = definition
     message.id = id == .none ? "" : id.text
     return message
   }
 
-  func encoded() -> Bytes { definition.encoded() }
+  package func encoded() -> Bytes { definition.encoded() }
 }

@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -18,7 +19,7 @@ extension FieldTable<Pool> {
 /// Manages pools. Every claim must name a pool that is large enough for it, so that no execution
 /// waits for a pool forever.
 extension StateMachine {
-  func units(ofPool name: String) -> UInt32? {
+  package func units(ofPool name: String) -> UInt32? {
     pools.index(named: name).map { pools[$0].definition.units }
   }
 

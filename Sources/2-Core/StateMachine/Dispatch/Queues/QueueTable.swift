@@ -1,53 +1,54 @@
-import Messages
-import Units
+import Definitions
+package import Messages
+package import Units
 
 /// The state of a queue. A queue is created by the first job that names it, and is never removed.
-struct QueueState: Sendable, Hashable {
-  var name = ""
-  var number: UInt64 = 1
-  var isPaused = false
-  var isPausePermanent = false
-  var note = ""
+package struct QueueState: Sendable, Hashable {
+  package var name = ""
+  package var number: UInt64 = 1
+  package var isPaused = false
+  package var isPausePermanent = false
+  package var note = ""
   /// The principal who paused the queue.
-  var author = ""
-  var pausedSince = Instant.epoch
+  package var author = ""
+  package var pausedSince = Instant.epoch
   /// When the pause ends, or the epoch if it is indefinite.
-  var pausedUntil = Instant.epoch
+  package var pausedUntil = Instant.epoch
   /// The most recent pauses, which extend the `success_within` of the queue's jobs.
   var endedPauses: [Range<Instant>] = []
   var description = ""
-  var labels: [Label] = []
+  package var labels: [Label] = []
   /// The maximum number of concurrent executions; 0 means no limit.
-  var concurrency: UInt32 = 0
+  package var concurrency: UInt32 = 0
   /// The maximum number of waiting executions; 0 means that the cluster's setting applies.
-  var depth: UInt64 = 0
+  package var depth: UInt64 = 0
   var rate: RateLimit?
   var weights: [Queue.FairnessWeight] = []
   /// The maximum numbers of running and of waiting executions per fairness key; 0 means no limit.
   var concurrencyPerKey: UInt32 = 0
   var depthPerKey: UInt64 = 0
-  var windows: [ExclusionWindow] = []
-  var created = Instant.epoch
-  var updated = Instant.epoch
+  package var windows: [ExclusionWindow] = []
+  package var created = Instant.epoch
+  package var updated = Instant.epoch
   /// The number of waiting executions. The counters are derived from the executions, and are not
   /// stored.
-  var waiting = 0
+  package var waiting = 0
   /// The number of waiting executions that have not reached their `notBefore` time.
-  var delayed = 0
-  var running = 0
+  package var delayed = 0
+  package var running = 0
   /// The number of waiting executions that are BLOCKED. Of those, `unapproved` wait for an
   /// approval, and `succeeding` wait for a deduplication key.
-  private(set) var blocked = 0
-  private(set) var unapproved = 0
-  private(set) var succeeding = 0
+  package private(set) var blocked = 0
+  package private(set) var unapproved = 0
+  package private(set) var succeeding = 0
   /// Whether the queue's rate limit or a hold currently prevents all starts.
-  var isGated = false
+  package var isGated = false
   /// `isInWindow` is derived from the queue's `WindowPlan`, and `isFrozen` from the freezes that
   /// have a filter.
   var isInWindow = false
   var isFrozen = false
 
-  var pending: Int { waiting - delayed - blocked }
+  package var pending: Int { waiting - delayed - blocked }
 
   mutating func countBlocked(_ blocks: Blocks, _ change: Int) {
     blocked += change
@@ -116,17 +117,17 @@ struct QueueState: Sendable, Hashable {
 }
 
 /// The queues, indexed by slot and by name. Queues are never removed.
-struct QueueTable: Sendable {
-  private(set) var queues: [QueueState] = []
+package struct QueueTable: Sendable {
+  package private(set) var queues: [QueueState] = []
   private var names: [String: Int32] = [:]
   /// The end times of timed pauses, sorted by time and queue name.
   private(set) var pauseEnds: [(time: Instant, queue: String)] = []
 
   init() {}
 
-  func slot(named name: String) -> Int32? { names[name] }
+  package func slot(named name: String) -> Int32? { names[name] }
 
-  subscript(slot: Int32) -> QueueState {
+  package subscript(slot: Int32) -> QueueState {
     @inline(__always) _read { yield queues[Int(slot)] }
     @inline(__always) _modify { yield &queues[Int(slot)] }
   }
@@ -159,7 +160,37 @@ struct QueueTable: Sendable {
   }
 
   /// Returns the slots, sorted by queue name.
-  func sortedSlots() -> [Int32] {
+  package func sortedSlots() -> [Int32] {
     queues.indices.map { Int32($0) }.sorted { queues[Int($0)].name < queues[Int($1)].name }
+  }
+}
+
+extension QueueState {
+  /// The queue's fields that an update may change.
+  package var settings: Queue {
+    var queue = limits
+    (queue.description, queue.labels) = (description, labels)
+    (queue.concurrency, queue.depthLimit) = (concurrency, depth)
+    return queue
+  }
+
+  mutating func take(_ settings: Queue) {
+    (description, labels) = (settings.description, settings.labels)
+    (concurrency, depth) = (settings.concurrency, settings.depthLimit)
+    limits = settings
+  }
+
+  /// The settings that the queue's record stores as an encoded `Queue` message.
+  var limits: Queue {
+    get {
+      Queue(
+        rate: rate, weights: weights, windows: windows, depthLimitPerKey: depthPerKey,
+        concurrencyPerKey: concurrencyPerKey)
+    }
+    set {
+      rate = newValue.rate == RateLimit() ? nil : newValue.rate
+      (weights, windows) = (newValue.weights, newValue.windows)
+      (depthPerKey, concurrencyPerKey) = (newValue.depthLimitPerKey, newValue.concurrencyPerKey)
+    }
   }
 }

@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -64,7 +65,7 @@ extension StateMachine {
       put(queue, slot, "queue.updated", command.principal, &output)
     }
     if changesLimits { queueLimitsChanged(slot) }
-    return answer(output) { Rendering.queue(self, slot).encoded() }
+    return answer(.queue(slot), &output)
   }
 
   mutating func pauseQueue(
@@ -94,7 +95,7 @@ extension StateMachine {
       put(queue, slot, "queue.paused", command.principal, &output)
       noteStop(isPermanent: isPermanent, &output)
     }
-    return answer(output) { Rendering.queue(self, slot).encoded() }
+    return answer(.queue(slot), &output)
   }
 
   mutating func resumeQueue(
@@ -104,7 +105,7 @@ extension StateMachine {
       throw .notFound(.queue, name: request.queue)
     }
     if queues[slot].isPaused { resume(queue: slot, principal: command.principal, &output) }
-    return answer(output) { Rendering.queue(self, slot).encoded() }
+    return answer(.queue(slot), &output)
   }
 
   /// Resumes the queues whose timed pause has ended. Those that do not fit into this entry are

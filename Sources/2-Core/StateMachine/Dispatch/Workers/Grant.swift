@@ -1,3 +1,4 @@
+public import Definitions
 public import Messages
 public import Units
 
@@ -39,14 +40,14 @@ public struct Grant: Hashable, Sendable {
   /// The size limit of the attempt's log in bytes. Zero means the worker's own default.
   public var logLimit: UInt64 = 0
   public var withoutContact = TimeSpan.zero
-  var maxOverrun = TimeSpan.zero
-  var awaitsWork = false
-  var collectsOutputs = false
-  var isOutsideWorkspace = false
-  var inheritedValues: [InheritedValues] = []
+  package var maxOverrun = TimeSpan.zero
+  package var awaitsWork = false
+  package var collectsOutputs = false
+  package var isOutsideWorkspace = false
+  package var inheritedValues: [InheritedValues] = []
   /// The values of `Lease.uncountedAttempts` and `Lease.maxResultBytes`.
-  var uncounted: UInt16 = 0
-  var resultLimit: UInt32 = 0
+  package var uncounted: UInt16 = 0
+  package var resultLimit: UInt32 = 0
   /// The job's configuration, as JSON.
   public var config: Bytes
   /// The encoded `carillon.v1.Job`, or empty if the job has no settings for its process.
@@ -54,23 +55,23 @@ public struct Grant: Hashable, Sendable {
   /// The job's masking policy, combined with the cluster's rules.
   public var masking: MaskingPolicy?
   /// The results of the steps that the execution depends on, and of its children.
-  var results: Boxed<ResultPage>?
-  var workspace: Boxed<SharedWorkspace>?
-  var launchID: Boxed<String>?
+  package var results: Boxed<ResultPage>?
+  package var workspace: Boxed<SharedWorkspace>?
+  package var launchID: Boxed<String>?
   /// The job's payload schema, if it has parameters or runs an item, followed by those of its flows.
-  var parameterSchemas: [Bytes] = []
+  package var parameterSchemas: [Bytes] = []
   /// The payload of a part that refers to its run's. The run's records may already have been deleted.
-  var runPayload: Bytes?
+  package var runPayload: Bytes?
   /// Set if the cluster has users of an issuer. Only the store knows who created the execution.
-  var people: People?
+  package var people: People?
 
   /// The names of users. Equal revisions of the access table have equal names.
-  struct People: Hashable, Sendable {
+  package struct People: Hashable, Sendable {
     let revision: UInt64
-    let users: ResourceTable<IdentityRecord>
+    package let users: ResourceTable<IdentityRecord>
 
-    static func == (left: People, right: People) -> Bool { left.revision == right.revision }
-    func hash(into hasher: inout Hasher) { hasher.combine(revision) }
+    package static func == (left: People, right: People) -> Bool { left.revision == right.revision }
+    package func hash(into hasher: inout Hasher) { hasher.combine(revision) }
   }
 
   public init(
@@ -114,17 +115,4 @@ public struct Grant: Hashable, Sendable {
     if attempt > 1 { keys.append(Keys.attempt(execution, UInt16(clamping: attempt - 1))) }
     return keys + (results?.value.keys ?? [])
   }
-}
-
-/// The resource limits of an attempt. Zero means the worker's own default.
-public struct AttemptLimits: Hashable, Sendable {
-  public var memory: UInt64 = 0
-  /// CPU time in milliseconds.
-  public var cpuMilliseconds: UInt64 = 0
-  public var processes: UInt32 = 0
-  public var files: UInt32 = 0
-  /// The maximum size in bytes of a file that the attempt writes.
-  public var fileSize: UInt64 = 0
-
-  public init() {}
 }

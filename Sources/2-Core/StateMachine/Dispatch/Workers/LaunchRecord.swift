@@ -1,16 +1,17 @@
-import Messages
+import Definitions
+package import Messages
 import Units
 
 /// The details with which the cluster ends a launched attempt after its worker is lost.
-struct LaunchRecord: Hashable, Sendable {
+package struct LaunchRecord: Hashable, Sendable {
   /// The launch ID, which names the attempt's work outside the worker.
-  var id: String
-  var launcher: String
-  var options: [Label]
+  package var id: String
+  package var launcher: String
+  package var options: [Label]
   /// The features with which the worker described the launcher, without the launcher's name.
   var traits: [String]
   /// Whether the worker has been silent for so long that its supervisor has killed `run`.
-  var isOrphan = false
+  package var isOrphan = false
   /// Whether `run` had ended before the attempt became an orphan.
   var hasEnded = false
   /// The recorded key of the added host when the attempt started.

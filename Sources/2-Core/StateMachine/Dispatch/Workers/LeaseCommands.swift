@@ -1,3 +1,4 @@
+import Definitions
 public import Units
 
 /// Starts the attempts that the leader has matched to workers. A pair that is no longer allowed

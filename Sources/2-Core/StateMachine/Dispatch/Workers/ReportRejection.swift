@@ -1,7 +1,8 @@
-import Units
+import Definitions
+package import Units
 
 /// Why the cluster rejected the report of an attempt's end. It proves that the handler has ended.
-struct ReportRejection: Hashable, Sendable {
+package struct ReportRejection: Hashable, Sendable {
   /// The kind of the rejected report. A later rejection never lowers the kind.
   enum Kind: UInt8 { case failure, finalFailure, completion }
 
@@ -11,9 +12,9 @@ struct ReportRejection: Hashable, Sendable {
 
   var kind: Kind
   var reason: String
-  var message: String
+  package var message: String
   /// The time from the grant to the first rejection.
-  var after = TimeSpan.zero
+  package var after = TimeSpan.zero
 
   func write(to record: inout RecordWriter) {
     record.byte(kind.rawValue)

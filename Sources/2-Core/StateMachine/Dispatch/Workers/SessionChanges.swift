@@ -1,13 +1,13 @@
-import Units
+package import Units
 
 /// A ring buffer of the sessions that were most recently opened, changed or closed. `FreeSessions`
 /// uses it to update itself incrementally. It is not stored.
-struct SessionChanges: Sendable {
+package struct SessionChanges: Sendable {
   static let capacity = 8_192
 
   private var ring: [RecordID] = []
   /// The total number of changes so far.
-  private(set) var count = 0
+  package private(set) var count = 0
 
   mutating func add(_ session: RecordID) {
     if count < SessionChanges.capacity {
@@ -20,7 +20,7 @@ struct SessionChanges: Sendable {
 
   /// Adds to `sessions` every session that changed after the first `start` changes. Returns false
   /// if some of those changes are no longer in the buffer.
-  func insert(since start: Int, into sessions: inout Set<RecordID>) -> Bool {
+  package func insert(since start: Int, into sessions: inout Set<RecordID>) -> Bool {
     guard (count - ring.count...count).contains(start) else { return false }
     var last: RecordID?
     for number in start..<count {

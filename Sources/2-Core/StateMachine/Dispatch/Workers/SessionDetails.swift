@@ -1,3 +1,4 @@
+import Definitions
 public import Messages
 public import Units
 
@@ -7,7 +8,7 @@ public struct DrainOrder: Hashable, Sendable {
   public internal(set) var deadline: Instant?
   public internal(set) var note = ""
 
-  init(deadline: Instant? = nil, note: String = "") {
+  package init(deadline: Instant? = nil, note: String = "") {
     self.deadline = deadline
     self.note = note
   }
@@ -26,7 +27,7 @@ public struct DrainOrder: Hashable, Sendable {
 }
 
 /// The handlers for which a session's worker reported a version or a bundle.
-struct HandlerBuilds: Hashable, Sendable {
+package struct HandlerBuilds: Hashable, Sendable {
   private var handlers: [HandlerName] = []
 
   init() {}
@@ -53,7 +54,7 @@ struct HandlerBuilds: Hashable, Sendable {
 
   /// Returns a worker's list of handlers with their versions and bundles added. An empty `listed`
   /// means any handler.
-  func added(to listed: [HandlerName]) -> [HandlerName] {
+  package func added(to listed: [HandlerName]) -> [HandlerName] {
     guard !isEmpty else { return listed }
     guard !listed.isEmpty else { return handlers + [HandlerName(name: "*")] }
     // Compare the joined form, because a session stores `module/name` as one string and the name
@@ -87,7 +88,7 @@ struct HandlerBuilds: Hashable, Sendable {
 extension StateMachine {
   /// Returns the host of a running execution. It is empty if the worker names no host and the job is
   /// not placed, because the record would only repeat the worker's name.
-  func host(of slot: Int32) -> String {
+  package func host(of slot: Int32) -> String {
     if executions[slot].isWatched { return executions[slot].addedHost }
     if !sessions.rebooting.isEmpty, let reboot = executions[slot].reboot { return reboot.host }
     guard let index = sessions.index(of: executions[slot].session),
@@ -101,7 +102,7 @@ extension StateMachine {
   }
 
   /// Returns the handler version that the worker of a running execution has reported.
-  func handlerVersion(of slot: Int32) -> String {
+  package func handlerVersion(of slot: Int32) -> String {
     guard let index = sessions.index(of: executions[slot].session), !sessions[index].builds.isEmpty
     else { return "" }
     let definition = jobs[version: executions[slot].version].definition

@@ -1,3 +1,4 @@
+import Definitions
 public import Messages
 public import Units
 
@@ -12,12 +13,12 @@ public struct SessionState: Sendable, Hashable {
   public internal(set) var capacity: UInt32 = 1
   public internal(set) var isDraining = false
   /// A copy of the availability of the worker's host, so that a grant needs no lookup.
-  var availability = HostAvailability.open
+  package var availability = HostAvailability.open
   public internal(set) var drain = DrainOrder()
   /// When the leader stopped waiting for the session's worker. Such a session is only kept for
   /// attempts with `without_contact`.
   public internal(set) var silentSince: Instant?
-  var builds = HandlerBuilds()
+  package var builds = HandlerBuilds()
   /// The queues that the worker serves; empty means all queues.
   public internal(set) var queues: [String] = []
   /// The handlers that the worker can run, each as `module/handler`, or as `handler` if it belongs
@@ -35,7 +36,7 @@ public struct SessionState: Sendable, Hashable {
   public internal(set) var host = ""
   public internal(set) var process: UInt32 = 0
   /// Whether this is a copy that represents an added host. It is not stored.
-  var isStandIn = false
+  package var isStandIn = false
   /// The number of leases that occupy no slot. `countFreedSlots` rebuilds it at load time.
   var freedSlots: UInt8 = 0
   /// The executions that the session holds, in grant order. The list is rebuilt from the executions
@@ -102,27 +103,27 @@ public struct SessionState: Sendable, Hashable {
 
 /// The sessions, sorted by id. There are at most a few thousand, and a new session always has the
 /// highest id.
-struct SessionTable: Sendable {
-  private(set) var sessions: [SessionState] = []
+package struct SessionTable: Sendable {
+  package private(set) var sessions: [SessionState] = []
   private var byLabel = LabelIndex()
   /// Increases when a session's index changes, or when the work that a session can run changes. It
   /// is not stored.
-  private(set) var revision: UInt64 = 0
-  private(set) var changes = SessionChanges()
-  var suspects = SuspectTable()
+  package private(set) var revision: UInt64 = 0
+  package private(set) var changes = SessionChanges()
+  package var suspects = SuspectTable()
   /// The executions with `LaunchRecord.isOrphan`. The set is rebuilt at load time.
-  var orphans: Set<RecordID> = []
+  package var orphans: Set<RecordID> = []
   /// The executions with `LiveExecution.reboot`. The set is rebuilt at load time.
   var rebooting: Set<RecordID> = []
 
   init() {}
 
-  func index(of id: RecordID) -> Int? {
+  package func index(of id: RecordID) -> Int? {
     let index = sessions.lowerBound(where: { $0.id < id })
     return index < sessions.count && sessions[index].id == id ? index : nil
   }
 
-  subscript(index: Int) -> SessionState {
+  package subscript(index: Int) -> SessionState {
     @inline(__always) _read { yield sessions[index] }
     @inline(__always) _modify {
       changes.add(sessions[index].id)
@@ -173,9 +174,9 @@ struct SessionTable: Sendable {
   mutating func placementsChanged() { revision += 1 }
 
   /// Whether any session may take only the work that selects it.
-  var hasOnlySelected: Bool {
+  package var hasOnlySelected: Bool {
     let label = SessionState.onlySelected
-    return !byLabel.sessions(withOneOf: [LabelIndex.key(label.key, label.value)]).isEmpty
+    return !byLabel.sessions(withOneOf: [LabelSelector.key(label.key, label.value)]).isEmpty
   }
 
   var withoutHostLabels: some Sequence<Int> {
@@ -184,7 +185,7 @@ struct SessionTable: Sendable {
 
   /// Returns session indexes in ascending order. They include every session that meets the
   /// requirements, and possibly others.
-  func candidates(for requirements: Requirements?) -> [Int] {
+  package func candidates(for requirements: Requirements?) -> [Int] {
     guard let labels = requirements?.selectors.compactMap(\.indexedLabels).last else {
       return Array(sessions.indices)
     }

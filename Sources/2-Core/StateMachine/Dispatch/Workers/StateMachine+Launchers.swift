@@ -1,11 +1,12 @@
-import Messages
-import Units
+import Definitions
+package import Messages
+package import Units
 
 /// The failure of a launcher or a library to stop an attempt, as last reported by a worker.
-struct StopFailure: Hashable, Sendable {
+package struct StopFailure: Hashable, Sendable {
   /// The time of the first failure.
-  var since: Instant
-  var error: String
+  package var since: Instant
+  package var error: String
 }
 
 /// The work of an attempt with a launcher can outlive its worker, so no timeout shows that it has
@@ -23,7 +24,7 @@ extension StateMachine {
   }
 
   /// Returns a version of the job with the launcher, options and secrets that apply to this execution.
-  func process(of slot: Int32, version: Int32) -> Job {
+  package func process(of slot: Int32, version: Int32) -> Job {
     var job = jobs[version: version].definition.message
     if let flow = executions[slot].options.flow, flow.isCommandStep {
       job = job.running(step: flow.step)

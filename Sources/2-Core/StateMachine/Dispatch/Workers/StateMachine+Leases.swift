@@ -1,9 +1,10 @@
-import Messages
-import Units
+import Definitions
+package import Messages
+public import Units
 
 extension StateMachine {
   /// Returns the execution's slot if it is running under the lease `token`, and nil otherwise.
-  func lease(_ execution: RecordID, _ token: RecordID, _ session: RecordID) -> Int32? {
+  package func lease(_ execution: RecordID, _ token: RecordID, _ session: RecordID) -> Int32? {
     guard let slot = executions.slot(of: execution), executions[slot].phase == .running,
       executions[slot].token == token || mutations.contains(.takesOldTokens),
       sessions.rebooting.isEmpty || !executions[slot].awaitsReboot,
@@ -84,7 +85,7 @@ extension StateMachine {
   }
 
   /// Builds the grant for the execution that is running in `slot`.
-  func makeGrant(_ slot: Int32) -> Grant {
+  package func makeGrant(_ slot: Int32) -> Grant {
     let execution = executions[slot]
     // Read the fields one by one, because a local variable would copy the whole definition.
     let version = execution.version
@@ -155,7 +156,7 @@ extension StateMachine {
   }
 
   /// Returns nil if the attempt runs its job's definition unchanged.
-  func commandJob(of slot: Int32) -> Job? {
+  package func commandJob(of slot: Int32) -> Job? {
     let remote = remoteHost(of: slot)
     var account: String?
     if remote == nil, !hosts.added.all.isEmpty,
@@ -229,4 +230,50 @@ extension StateMachine {
     }
     return .success([])
   }
+
+  public func session(_ id: RecordID) -> SessionState? {
+    sessions.index(of: id).map { sessions[$0] }
+  }
+
+  /// Returns the leases that a session holds in grant order, or an empty list if the session does
+  /// not exist.
+  public func leases(of session: RecordID) -> [LeaseState] {
+    guard let index = sessions.index(of: session) else { return [] }
+    return sessions[index].leases.compactMap { id in
+      executions.slot(of: id).map { slot in
+        let execution = executions[slot]
+        return LeaseState(
+          execution: id, token: execution.token, granted: execution.granted,
+          deadline: execution.deadline, cancelling: execution.cancelling,
+          withoutContact: toleratedSilence(of: slot),
+          grace: execution.cancelling == nil ? .zero : killGrace(of: slot))
+      }
+    }
+  }
+
+  /// Returns the session that is running an execution, or nil if the execution is not running.
+  public func holder(of execution: RecordID) -> RecordID? {
+    executions.slot(of: execution).flatMap {
+      executions[$0].phase == .running ? executions[$0].session : nil
+    }
+  }
+}
+
+/// A lease as the leader sees it.
+public struct LeaseState: Hashable, Sendable {
+  public var execution: RecordID
+  public var token: RecordID
+  /// The same as `Grant.number`. The leader takes a grant back (`ReturnCommand`) if its number is
+  /// at or below the last number that the worker received, and the worker does not list it as held.
+  public var number: UInt64 { token.rawValue }
+  public var granted: Instant
+  public var deadline: Instant
+  /// Why the worker was asked to end the attempt, or nil if it was not.
+  public var cancelling: CancelReason?
+  /// How much longer than its session the lease lasts without a renewal.
+  public var withoutContact = TimeSpan.zero
+  /// The time between SIGTERM and SIGKILL, if the worker was asked to end the attempt.
+  public var grace = TimeSpan.zero
+
+  public var name: LeaseID { LeaseID(execution: execution, token: token) }
 }

@@ -1,5 +1,6 @@
+package import Definitions
 import Messages
-import Units
+package import Units
 
 extension StateMachine {
   mutating func openSession(
@@ -113,7 +114,7 @@ extension StateMachine {
 
   /// Returns the session that sent a request. The id comes from the command's header or, for a
   /// plain client, from the request itself. Throws a refusal if another principal owns the session.
-  func sessionID(_ command: Invocation, _ text: String) throws(Refusal) -> RecordID {
+  package func sessionID(_ command: Invocation, _ text: String) throws(Refusal) -> RecordID {
     let own = command.item.session
     let session = own != .none ? own : try id(text, "session")
     if access.isOn, standing(of: command.principal, in: session) == .foreign {
@@ -130,12 +131,12 @@ extension StateMachine {
     try Bounds.check(text: request.note, "note")
     let order = DrainOrder(deadline: duration.map { time + $0 }, note: request.note)
     drain(at: index, order, undo: request.undo, &output)
-    return answer(output) { Rendering.worker(self, index).encoded() }
+    return answer(.worker(index), &output)
   }
 
   /// Finds a session by its id in canonical form, or by its worker's name if only one session has
   /// that name. Other spellings of an id are tried last, because a host name may look like an id.
-  func workerIndex(_ text: String, _ visibility: Visibility = .all) throws(Refusal) -> Int {
+  package func workerIndex(_ text: String, _ visibility: Visibility = .all) throws(Refusal) -> Int {
     let id = RecordID(text: text)
     let byID = id.flatMap { sessions.index(of: $0) }.flatMap {
       shows(sessions[$0], to: visibility) ? $0 : nil

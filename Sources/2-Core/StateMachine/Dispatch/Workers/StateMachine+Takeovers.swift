@@ -1,12 +1,10 @@
-public import Messages
-public import Units
+import Definitions
+import Messages
+import Units
 
 /// Lets other workers stop the orphans of a lost worker. An orphan keeps its lease. `stop` may be called
 /// any number of times, so the state does not record which worker was asked.
 extension StateMachine {
-  /// How long one worker is asked to stop an orphan before the choice is made again.
-  static let stopTurn = TimeSpan.seconds(30)
-
   mutating func setOrphan(_ slot: Int32, _ isOrphan: Bool, _ output: inout ApplyOutput) {
     guard executions[slot].launch?.isOrphan == !isOrphan else { return }
     if hasCommandEnded(slot) { executions[slot].launch?.hasEnded = true }
@@ -29,7 +27,7 @@ extension StateMachine {
 
   /// Whether the attempt is an orphan that the worker could have run, and can reach. Nothing is stopped
   /// during the hold after a restore, because the original cluster may still be running the attempt.
-  private func mayStop(_ slot: Int32, _ index: Int) -> Bool {
+  package func mayStop(_ slot: Int32, _ index: Int) -> Bool {
     guard let launch = executions[slot].launch, launch.isOrphan, heldSince == nil,
       sessions[index].silentSince == nil
     else { return false }
@@ -54,7 +52,7 @@ extension StateMachine {
 
   /// Host names are not unique, containers share their host's boot ID, and each user has separate
   /// containers, so all three must be equal.
-  private func sharesMachine(_ index: Int, with slot: Int32) -> Bool {
+  package func sharesMachine(_ index: Int, with slot: Int32) -> Bool {
     func identity(_ worker: SessionState) -> [Bytes] {
       [worker.host, worker.capabilities.bootId, worker.capabilities.users.first ?? ""]
         .map { Bytes($0.utf8) }
@@ -81,53 +79,5 @@ extension StateMachine {
       .leaseEnded(session: owner, execution: lease.execution, token: lease.token))
     defer { endIfSilentAndIdle(owner, &output) }
     return fail(report, session: owner, &output)
-  }
-
-  /// Returns the orders for the response to a worker's heartbeat.
-  public func stopOrders(for session: RecordID, at now: Instant) -> [StopOrder] {
-    guard let index = sessions.index(of: session) else { return [] }
-    let turn = (now - .epoch).microseconds / Self.stopTurn.microseconds
-    // The order changes with each turn, so that neither a broken worker nor an unreachable host keeps
-    // the others waiting.
-    func rank(_ slot: Int32, _ worker: Int) -> UInt64 {
-      var first = SeededGenerator(seed: executions[slot].token.rawValue &+ turn.magnitude)
-      var second = SeededGenerator(seed: first.next() ^ sessions[worker].id.rawValue)
-      return second.next()
-    }
-    let failing = sessions[index].leases.compactMap(executions.slot(of:)).filter {
-      executions[$0].stopFailure != nil
-    }
-    let orphans = sessions.orphans.compactMap(executions.slot(of:)).filter { slot in
-      let own = rank(slot, index)
-      return mayStop(slot, index)
-        && !sessions.sessions.indices.contains { rank(slot, $0) < own && mayStop(slot, $0) }
-    }
-    var (orders, bytes) = ([StopOrder](), 0)
-    for slot in (failing + orphans).sorted(by: { rank($0, index) < rank($1, index) }).prefix(32) {
-      guard bytes < 256 << 10, let order = stopOrder(slot, for: index) else { continue }
-      orders.append(order)
-      bytes += order.encoded().count
-    }
-    return orders
-  }
-
-  private func stopOrder(_ slot: Int32, for index: Int) -> StopOrder? {
-    let live = executions[slot]
-    guard let launch = live.launch else { return nil }
-    var job = commandJob(of: slot) ?? process(of: slot, version: live.version)
-    (job.launcher, job.launcherOptions) = (launch.launcher, launch.options)
-    var lease = Lease(
-      execution: live.id.text, token: live.token.rawValue, job: jobs[job: live.job].name,
-      attempt: UInt32(live.attempt))
-    lease.describeProcess(of: job)
-    lease.launch?.launchId = launch.id
-    lease.masking = settings.masking(with: job.masking)
-    let newest = jobs[job: live.job].current
-    let current = newest < 0 ? job : process(of: slot, version: newest)
-    return StopOrder(
-      lease: lease,
-      currentOptions: current.launcher == launch.launcher
-        ? current.launcherOptions : launch.options,
-      takeover: live.session != sessions[index].id, elsewhere: !sharesMachine(index, with: slot))
   }
 }

@@ -1,16 +1,28 @@
-import Units
+import Definitions
+package import Units
 
 /// An execution that a worker enqueues when it completes an attempt.
-struct FollowUp: Sendable {
+package struct FollowUp: Sendable {
   /// The job's name or id.
-  var job = ""
-  var payload: Bytes = []
-  var contentType = ""
-  var dedupKey = ""
+  package var job = ""
+  package var payload: Bytes = []
+  package var contentType = ""
+  package var dedupKey = ""
   /// The request's other options, or nil if it sets only the fields above.
-  var draft: ExecutionDraft?
+  package var draft: ExecutionDraft?
 
   var queue: String { draft?.queue ?? "" }
+
+  package init(
+    job: String = "", payload: Bytes = [], contentType: String = "", dedupKey: String = "",
+    draft: ExecutionDraft? = nil
+  ) {
+    self.job = job
+    self.payload = payload
+    self.contentType = contentType
+    self.dedupKey = dedupKey
+    self.draft = draft
+  }
 }
 
 /// A worker's report that an attempt completed.

@@ -1,7 +1,8 @@
-import Units
+import Definitions
+package import Units
 
 /// The scheduled times that ran while the cluster's time was ahead, and must not run again.
-struct EarlyRuns: Hashable, Sendable {
+package struct EarlyRuns: Hashable, Sendable {
   /// Beyond this limit, a schedule's two closest ranges are merged. The long gaps that the jumps of the
   /// clock have left therefore stay open.
   private static let maxRanges = 8
@@ -10,9 +11,9 @@ struct EarlyRuns: Hashable, Sendable {
 
   var isEmpty: Bool { bySchedule.isEmpty }
 
-  subscript(schedule: RecordID) -> [ClosedRange<Instant>] { bySchedule[schedule] ?? [] }
+  package subscript(schedule: RecordID) -> [ClosedRange<Instant>] { bySchedule[schedule] ?? [] }
 
-  mutating func add(_ range: ClosedRange<Instant>, of schedule: RecordID) {
+  package mutating func add(_ range: ClosedRange<Instant>, of schedule: RecordID) {
     var ranges = self[schedule]
     ranges.insert(range, at: ranges.lowerBound(where: { $0.lowerBound < range.lowerBound }))
     func gap(_ index: Int) -> TimeSpan { ranges[index].lowerBound - ranges[index - 1].upperBound }

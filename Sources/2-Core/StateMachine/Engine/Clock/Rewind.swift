@@ -1,4 +1,5 @@
-import Units
+import Definitions
+package import Units
 
 /// One step back of the cluster's time, and its effect on the times that were stored before it.
 struct Rewind: Hashable, Sendable {
@@ -27,29 +28,31 @@ struct Rewind: Hashable, Sendable {
 
 /// The latest rewinds. History keeps its timestamps, but searches and retention need times that increase
 /// with ids and offsets. For them, a record is no newer than any rewind that followed it.
-struct Rewinds: Hashable, Sendable {
+package struct Rewinds: Hashable, Sendable {
   static let maxCount = 16
 
   var all: [Rewind] = []
 
-  func ordered(_ time: Instant, of id: RecordID) -> Instant {
+  package func ordered(_ time: Instant, of id: RecordID) -> Instant {
     all.reduce(time) { id.index <= $1.index ? min($0, $1.to) : $0 }
   }
 
-  func ordered(_ time: Instant, offset: UInt64) -> Instant {
+  package func ordered(_ time: Instant, offset: UInt64) -> Instant {
     all.reduce(time) { offset < $1.nextEvent ? min($0, $1.to) : $0 }
   }
 
   /// Returns the time of the last rewind that may have left timestamps after `now`.
-  func last(reaching now: Instant) -> Instant? { all.last { $0.from > now }?.to }
+  package func last(reaching now: Instant) -> Instant? { all.last { $0.from > now }?.to }
+
+  package init() {}
 }
 
 /// The stored results of `ConfirmTime`.
-struct ClockRecord: Hashable, Sendable {
+package struct ClockRecord: Hashable, Sendable {
   /// The entry with the last confirmation.
   var confirmed = LogIndex.zero
-  var rewinds = Rewinds()
-  var earlyRuns = EarlyRuns()
+  package var rewinds = Rewinds()
+  package var earlyRuns = EarlyRuns()
 
   func encoded() -> Bytes {
     var record = RecordWriter()

@@ -1,3 +1,4 @@
+import Definitions
 public import Messages
 public import Units
 
@@ -12,7 +13,7 @@ public struct MachineSettings: Hashable, Sendable {
   public var sessions: UInt64 = 10_000
   public var schedules: UInt64 = 1_000_000
   public var jobs: UInt64 = 100_000
-  var consumers: UInt64 = 10_000
+  package var consumers: UInt64 = 10_000
   public var idempotencyKeys: UInt64 = 8_000_000
   /// How long the response to an idempotency key is kept, in milliseconds. Ranges from 2 minutes to
   /// 24 hours.
@@ -29,38 +30,38 @@ public struct MachineSettings: Hashable, Sendable {
   public var keepCompleted: UInt64 = 7 * 86_400_000
   public var keepFailed: UInt64 = 30 * 86_400_000
   /// 0 means the same as `keepFailed`.
-  var keepCancelled: UInt64 = 0
+  package var keepCancelled: UInt64 = 0
   /// Limits on the ended executions that all jobs together keep. 0 means no limit.
-  var completedBound = Volume()
-  var failedBound = Volume()
-  var cancelledBound = Volume()
+  package var completedBound = Volume()
+  package var failedBound = Volume()
+  package var cancelledBound = Volume()
   /// `keep_last` plus one, or 0 if it is not set. The offset is needed because 0 is a meaningful
   /// value of `keep_last`.
   var keepLastPlusOne: UInt64 = 0
   /// How long events are kept, in milliseconds.
   public var keepEvents: UInt64 = 7 * 86_400_000
-  var eventBound = Volume()
+  package var eventBound = Volume()
   /// 1 if only events that have a type may be published.
-  var eventsMustBeDeclared: UInt64 = 0
+  package var eventsMustBeDeclared: UInt64 = 0
   /// The maximum depth of a chain of causes through listeners and follow-ups.
   public var chainDepth: UInt64 = 32
   public var deadLetters: UInt64 = 1_000_000
   /// The maximum number of one job's scheduled runs that stay dead letters.
-  var scheduledDeadLetters: UInt64 = 1_000_000
+  package var scheduledDeadLetters: UInt64 = 1_000_000
   /// The maximum number of executions that one root cause may lead to.
   public var chainBudget: UInt64 = 10_000
   /// Audit events are kept for at least this long, in milliseconds.
   public var keepAudit: UInt64 = 90 * 86_400_000
   /// 1 if the default patterns are masked only for jobs that enable them explicitly.
-  var noDefaultMasking: UInt64 = 0
-  var redactionRules: [String] = []
-  var logBucket = LogBucket()
+  package var noDefaultMasking: UInt64 = 0
+  package var redactionRules: [String] = []
+  package var logBucket = LogBucket()
   public internal(set) var backups = BackupSettings()
   /// 1 if narrowed roles are denied access to the events and queues of other modules.
-  var confineRoles: UInt64 = 0
+  package var confineRoles: UInt64 = 0
   /// The maximum nesting depth of children, and the maximum number of members of one parent.
-  var flowDepth: UInt64 = 8
-  var flowWidth = UInt64(FlowCheck.maxWidth)
+  package var flowDepth: UInt64 = 8
+  package var flowWidth = UInt64(FlowCheck.maxWidth)
 
   /// The version of the settings, which increases with every change.
   public var number: UInt64 = 1
@@ -72,7 +73,7 @@ public struct MachineSettings: Hashable, Sendable {
   public init() {}
 
   /// The settings that a new cluster gets at this machine version, and that a reset restores.
-  static func defaults(at version: UInt32) -> MachineSettings {
+  package static func defaults(at version: UInt32) -> MachineSettings {
     var settings = MachineSettings()
     if version.follows(settled: .keyFingerprints) { settings.idempotencyKeys = 64_000_000 }
     if version.follows(settled: .scheduledDeadLetters) { settings.scheduledDeadLetters = 10 }
@@ -134,7 +135,7 @@ public struct MachineSettings: Hashable, Sendable {
     MachineSettings.fields.map { ($0.name, self[keyPath: $0.path]) }
   }
 
-  func encoded() -> Bytes {
+  package func encoded() -> Bytes {
     var record = RecordWriter()
     record.byte(1)
     // Trailing settings that have their default value are omitted.
@@ -158,7 +159,7 @@ public struct MachineSettings: Hashable, Sendable {
     return record.bytes
   }
 
-  init?(_ bytes: Bytes) {
+  package init?(_ bytes: Bytes) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }
     let count = record.items()

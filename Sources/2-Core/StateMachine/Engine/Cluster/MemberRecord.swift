@@ -1,3 +1,4 @@
+import Definitions
 public import Units
 
 /// The stored information about a cluster member, apart from whether it votes.

@@ -1,3 +1,4 @@
+import Definitions
 public import Units
 
 /// The first entry after a restore or a recovery. It records the state that the log continues from.

@@ -1,3 +1,4 @@
+import Definitions
 public import Units
 
 /// The state that the last restore found, and the catch-up policy chosen when the cluster was

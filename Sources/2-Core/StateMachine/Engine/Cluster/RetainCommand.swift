@@ -1,3 +1,4 @@
+import Definitions
 public import Units
 
 /// Deletes expired executions and events in bounded steps. The leader finds them outside apply.
@@ -35,9 +36,9 @@ public struct RetainCommand: Hashable, Sendable {
   /// it.
   public var next: RecordID
   /// Audit events to delete.
-  var audit: [RecordID] = []
+  package var audit: [RecordID] = []
   /// The keys of the per-minute outcome counts to delete.
-  var outcomes: [Bytes] = []
+  package var outcomes: [Bytes] = []
 
   public init(
     executions: [Item] = [], firstEvent: UInt64 = 0, eventKeys: [Bytes] = [],

@@ -1,8 +1,9 @@
+import Definitions
 public import Messages
 import Units
 
 /// Reads and validates settings. A value that is 0 or absent means the default.
-enum SettingsValidation {
+package enum SettingsValidation {
   /// A setting's path in the API, its name in the store, and its requested value.
   typealias Value = (name: String, key: String, value: UInt64)
 
@@ -100,7 +101,7 @@ enum SettingsValidation {
   }
 
   /// Returns the valid range of the setting with this path. Durations are in milliseconds.
-  static func range(of name: String) -> (values: ClosedRange<UInt64>, isSpan: Bool)? {
+  package static func range(of name: String) -> (values: ClosedRange<UInt64>, isSpan: Bool)? {
     let all = values(Settings()) + ((try? retentionBounds(Settings(), [])) ?? [])
     let key = all.first { $0.name == name }?.key
     return MachineSettings.fields.first { $0.name == key }.map {
@@ -177,4 +178,15 @@ enum SettingsValidation {
 
 extension BackupSettings {
   public var isBucket: Bool { !destination.isEmpty && destination.utf8.first != UInt8(ascii: "/") }
+}
+
+extension MachineSettings {
+  /// Returns the masking policy for a lease: the job's policy combined with the cluster's settings.
+  package func masking(with job: MaskingPolicy?) -> MaskingPolicy? {
+    guard noDefaultMasking != 0 || !redactionRules.isEmpty else { return job }
+    var policy = job ?? MaskingPolicy()
+    if policy.defaults == nil, noDefaultMasking != 0 { policy.defaults = false }
+    policy.rules += redactionRules
+    return policy
+  }
 }

@@ -1,3 +1,5 @@
+import Definitions
+
 /// Jobs, executions and modules can create queues and schedules implicitly. These count against the
 /// same limits as queues and schedules that are created directly.
 extension StateMachine {
@@ -68,4 +70,7 @@ extension StateMachine {
     guard let job else { return true }
     return scheduleIndex(of: job, "default") == nil
   }
+
+  /// The maximum number of labels on a resource, or of headers on an event.
+  public static let labelLimit = Bounds.labels
 }

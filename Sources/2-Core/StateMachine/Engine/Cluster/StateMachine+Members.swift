@@ -1,3 +1,4 @@
+import Definitions
 import Units
 
 extension StateMachine {

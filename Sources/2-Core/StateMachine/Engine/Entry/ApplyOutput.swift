@@ -1,3 +1,4 @@
+public import Definitions
 public import Messages
 public import Units
 
@@ -81,7 +82,7 @@ public struct ApplyOutput: Sendable {
   /// Outcomes whose responses name executions that do not exist yet.
   public var pending: [Pending] = []
   /// False if the entry has no `FireCommand`.
-  var mayHaveFired = false
+  package var mayHaveFired = false
   /// The entry's largest command, measured by its changes and bytes. Expired timers are counted as
   /// `tick`.
   public private(set) var maxCommand: (kind: CommandKind, size: Int)?
@@ -96,7 +97,13 @@ public struct ApplyOutput: Sendable {
   /// the node can send heartbeats during a long entry.
   public var onProgress: (@Sendable () -> Void)?
 
-  public init(wantsAnswers: Bool = true) { self.wantsAnswers = wantsAnswers }
+  let responder: any Responder
+  /// Whether the responder has contributed to the response of the current command.
+  var hasRendered = false
+
+  package init(wantsAnswers: Bool, responder: any Responder) {
+    (self.wantsAnswers, self.responder) = (wantsAnswers, responder)
+  }
 
   public mutating func removeAll() {
     changes.removeAll()

@@ -1,3 +1,4 @@
+import Definitions
 public import Units
 
 /// A write to the store.

@@ -1,3 +1,4 @@
+import Definitions
 public import Units
 
 /// The metadata that the leader adds to a client's request: the caller, the session and the
@@ -30,7 +31,7 @@ public struct CommandHeader: Hashable, Sendable {
     public var ttl: UInt16 = 0
     /// The leader has verified that no record up to this id contains the key. It is set only after a
     /// `PossibleRepeat`, and therefore never before `MachineVersion.v10`.
-    var checkedThrough = RecordID.none
+    package var checkedThrough = RecordID.none
 
     public init(scope: Hash128, body: Hash128) {
       self.scope = scope
@@ -88,18 +89,5 @@ public struct Command: Hashable, Sendable {
   public var size: Int {
     64 + header.principal.utf8.count + header.trace.utf8.count + header.origin.utf8.count
       + body.count
-  }
-
-  /// The approximate number of records that the command creates. For a command with many items, it
-  /// is estimated from the size.
-  public var weight: Int {
-    switch header.kind {
-    case .enqueueItems: max(1, EnqueueItemsCommand.count(in: body))
-    case .enqueueBatch, .applyJobs, .publishEvents, .grant, .requeue, .clean, .archiveLogs:
-      max(1, body.count / 24)
-    case .startCancel, .startDiscard: max(1, body.count / 8)
-    case .operationStep: StateMachine.maxPerStep
-    default: 1
-    }
   }
 }

@@ -182,7 +182,7 @@ extension CommandKind {
     case .cancelOperation: Spec("CancelOperation", .operator, Operation.rules, [])
 
     case .fire, .setNextDue, .planWindow, .grant, .returnLeases, .timeoutAttempts, .retain, .clean,
-      .tick, .recordVerdicts, .recordRejection,
+      .tick, .recordVerdicts, .recordHealth, .recordRejection,
       .sessionLost, .endSilence, .setMember, .recordAudit, .operationStep, .deliver, .countBacklog:
       Spec(proposedByNodes: [])
     }

@@ -234,8 +234,10 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   // The cluster's time.
   case confirmTime = 420
 
-  // The watchdog.
+  // The watchdog, and the health of jobs.
   case recordVerdicts = 440
+  /// `RecordHealthCommand`, proposed by the leader.
+  case recordHealth = 441
 
   /// `RejectionCommand`, proposed by the leader.
   case recordRejection = 460

@@ -1,4 +1,4 @@
-import Messages
+package import Messages
 
 /// The properties of a command kind, apart from its handler (`dispatch`) and the records that it
 /// touches (`scope(of:)`). `CommandKind.describe` has a row for each kind.
@@ -62,7 +62,7 @@ extension CommandKind {
     CommandKind(rawValue: $0)?.describe() ?? CommandSpec(proposedByNodes: [])
   }
 
-  var method: (name: String, role: Access.Role)? { CommandKind.specs[Int(rawValue)].method }
+  package var method: (name: String, role: Access.Role)? { CommandKind.specs[Int(rawValue)].method }
   var answerRules: MessageRules? { CommandKind.specs[Int(rawValue)].answerRules }
 
   public func has(_ trait: CommandTraits) -> Bool {

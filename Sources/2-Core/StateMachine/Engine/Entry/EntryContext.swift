@@ -1,3 +1,4 @@
+import Definitions
 import Units
 
 /// State that belongs to the current entry only.

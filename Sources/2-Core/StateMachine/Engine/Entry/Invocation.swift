@@ -1,21 +1,27 @@
-import Messages
+package import Definitions
+package import Messages
 import Units
 
 /// A command as its handler receives it.
-struct Invocation {
-  var kind: CommandKind
-  var item: CommandBatchReader.Item
+package struct Invocation {
+  package var kind: CommandKind
+  package var item: CommandBatchReader.Item
 
   var principal: String { String(decoding: item.principal, as: UTF8.self) }
   var trace: String { String(decoding: item.trace, as: UTF8.self) }
   var origin: String { String(decoding: item.origin, as: UTF8.self) }
   var body: Bytes { Bytes(item.body) }
+
+  package init(kind: CommandKind, item: CommandBatchReader.Item) {
+    self.kind = kind
+    self.item = item
+  }
 }
 
 extension Invocation {
   /// Decodes the body as the client's request. The leader validated the request before logging it.
   @inline(__always)
-  func request<Request: WireMessage>() throws(Refusal) -> Request {
+  package func request<Request: WireMessage>() throws(Refusal) -> Request {
     do throws(Failure) {
       return try Request(decoding: item.body)
     } catch {

@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -163,6 +164,7 @@ extension StateMachine {
     case .updateCalendar: try updateCalendar(command.request(), &output)
     case .deleteCalendar: try deleteCalendar(command.request(), &output)
     case .recordVerdicts: recordVerdicts(try command.decode(VerdictsCommand.init(_:)), &output)
+    case .recordHealth: recordHealth(try command.decode(RecordHealthCommand.init(_:)), &output)
     case .planWindow: planWindow(try command.decode(PlanWindowCommand.init), &output)
     case .createPool: try createPool(command.request(), command, &output)
     case .updatePool: try updatePool(command.request(), &output)
@@ -214,11 +216,6 @@ extension StateMachine {
     case .cancelOperation: try cancelOperation(command.request(), command, &output)
     case .operationStep: try stepOperation(command.decode(OperationStepCommand.init), &output)
     }
-  }
-
-  /// Builds the response only if a client is waiting for it.
-  func answer(_ output: borrowing ApplyOutput, _ make: () -> Bytes) -> CommandOutcome {
-    .success(output.wantsAnswers ? make() : [])
   }
 
   /// Requests that the state after this entry be compared with that of the other nodes.

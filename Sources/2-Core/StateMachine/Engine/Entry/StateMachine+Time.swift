@@ -1,3 +1,4 @@
+import Definitions
 public import Units
 
 /// The sources of timers that run on the cluster's time. An entry processes them in this order,

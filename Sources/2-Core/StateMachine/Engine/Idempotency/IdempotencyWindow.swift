@@ -1,8 +1,8 @@
-import Units
+package import Units
 
 /// The idempotency keys of recent requests. A repeated request gets the original response and
 /// changes nothing.
-struct IdempotencyWindow: Sendable {
+package struct IdempotencyWindow: Sendable {
   private var queues = KeyLane.all.map { _ in KeyQueue() }
   /// A bit set of the lanes that have keys, so that an entry visits only those lanes.
   private var used: UInt16 = 0
@@ -15,7 +15,7 @@ struct IdempotencyWindow: Sendable {
   func count(in lane: KeyLane) -> Int { queues[Int(lane.number)].count }
 
   /// Returns the records that may contain the key, oldest first. The key is in no other record.
-  func candidates(for scope: Hash128) -> [RecordID] {
+  package func candidates(for scope: Hash128) -> [RecordID] {
     var found: [RecordID] = []
     let hash = scope.low.hashValue
     // Nearly every key is new, and `candidates` copies the whole queue (decision 0014).

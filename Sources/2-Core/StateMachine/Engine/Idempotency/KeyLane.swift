@@ -1,8 +1,8 @@
-import Units
+package import Units
 
 /// A queue of keys that have the same lifetime, and therefore expire in order of arrival. Allowing
 /// only a few fixed lifetimes keeps expiry at O(1) per key.
-struct KeyLane: Hashable, Sendable {
+package struct KeyLane: Hashable, Sendable {
   /// The lifetimes that a client can request, in seconds. They are part of apply and must never
   /// change.
   static let shortLifetimes: [UInt16] = [120, 300, 900, 3_600, 21_600]
@@ -16,7 +16,7 @@ struct KeyLane: Hashable, Sendable {
   var reserve: KeyLane { KeyLane(number: number | 1) }
 
   /// - Parameter window: The cluster's setting, which caps every lifetime.
-  func life(within window: TimeSpan) -> TimeSpan {
+  package func life(within window: TimeSpan) -> TimeSpan {
     number < 2 ? window : min(window, .seconds(Int64(KeyLane.shortLifetimes[Int(number / 2) - 1])))
   }
 }

@@ -1,3 +1,4 @@
+import Definitions
 package import Units
 
 /// Writes the two records that store idempotency keys: one with their hashes, and one with their
@@ -5,7 +6,7 @@ package import Units
 ///
 /// Consecutive keys in the same entry and lane expire together, so they share these records. The
 /// cost of the store depends far more on the number of records than on their size.
-struct KeyRecords: Sendable {
+package struct KeyRecords: Sendable {
   /// These limits keep records small, because a retry reads all responses in its record.
   static let maxKeys = 64
   static let maxAnswerBytes = 4 << 10
@@ -27,12 +28,12 @@ struct KeyRecords: Sendable {
   /// - Parameter id: The id of the records. It is used only if this is their first key.
   /// - Returns: The id of the records that contain the key.
   mutating func add(
-    _ key: CommandHeader.Idempotency, _ answer: Result<Bytes, Refusal>, in lane: KeyLane,
-    id: RecordID
+    _ key: CommandHeader.Idempotency, _ answer: Result<Bytes, Refusal>, isLocal: Bool = false,
+    in lane: KeyLane, id: RecordID
   ) -> RecordID {
     if keys.isEmpty { (self.id, self.lane) = (id, lane) }
     keys.append((key.scope, key.body))
-    StoredAnswer.write(answer, to: &answers)
+    StoredAnswer.write(answer, isLocal: isLocal, to: &answers)
     return self.id
   }
 
@@ -76,10 +77,12 @@ struct KeyRecords: Sendable {
     }
   }
 
-  typealias Key = (scope: Hash128, body: Hash128, lane: KeyLane, index: UInt8, time: Instant)
+  package typealias Key = (
+    scope: Hash128, body: Hash128, lane: KeyLane, index: UInt8, time: Instant
+  )
 
   /// Visits the keys of a record in order. Returns false if the record is damaged.
-  static func read(_ bytes: Bytes, _ visit: (Key) -> Void) -> Bool {
+  package static func read(_ bytes: Bytes, _ visit: (Key) -> Void) -> Bool {
     var record = RecordReader(bytes)
     guard let format = Format(rawValue: record.byte()) else { return false }
     var (scope, body) = (record.hash(), record.hash())

@@ -1,5 +1,6 @@
-import Messages
-import Units
+import Definitions
+package import Messages
+package import Units
 
 extension StateMachine {
   /// Returns the outcome of a command whose key is or may be stored, or nil if the key is new.
@@ -27,7 +28,7 @@ extension StateMachine {
   /// The number of keys whose memory has been freed since this state was loaded.
   public var freedKeys: Int { idempotency.freedCount }
 
-  var keyWindow: TimeSpan { .milliseconds(Int64(settings.idempotencyWindow)) }
+  package var keyWindow: TimeSpan { .milliseconds(Int64(settings.idempotencyWindow)) }
 
   /// The maximum number of expired keys that one entry removes from a lane, rounded up to whole
   /// records. This is more than an entry usually adds, so expired keys do not pile up.
@@ -68,9 +69,17 @@ extension StateMachine {
       execution.waiting?.behind = 0
       bytes = execution.encoded()
     }
-    // All builds store the same bytes, even if their responses have newer fields or different wording.
-    store(
-      .success(kind.answerRules?.kept(bytes, at: version) ?? bytes), under: key, in: lane, &output)
+    // Newer fields and wording are left out, so that all builds store the same bytes unless they render.
+    bytes = kind.answerRules?.kept(bytes, at: version) ?? bytes
+    guard output.hasRendered, version.follows(.localResponses) else {
+      return store(.success(bytes), under: key, in: lane, &output)
+    }
+    // The response gets its own record, because its size must not decide which keys share one.
+    guard entry.room > 0 else { return }
+    keyRecords.write(at: time, &output)
+    let record = keyRecords.add(key, .success(bytes), isLocal: true, in: lane, id: entry.nextID())
+    keyRecords.write(at: time, &output)
+    idempotency.insert(key.scope, in: record, lane, at: time)
   }
 
   mutating func store(
@@ -81,25 +90,6 @@ extension StateMachine {
     if !keyRecords.hasRoom(for: answer, in: lane) { keyRecords.write(at: time, &output) }
     let record = keyRecords.add(key, answer, in: lane, id: entry.nextID())
     idempotency.insert(key.scope, in: record, lane, at: time)
-  }
-
-  /// Looks up the stored response for an idempotency key, for a retry whose target no longer
-  /// exists.
-  func keyedAnswer(_ body: Bytes) -> QueryStep {
-    var record = RecordReader(body)
-    let key = CommandHeader.Idempotency(scope: record.hash(), body: record.hash())
-    let lookup = KeyLookup(key: key, candidates: idempotency.candidates(for: key.scope))
-    guard !record.isDamaged, !lookup.candidates.isEmpty else { return .answer([0]) }
-    return .read(
-      lookup.reads,
-      QueryRun { found in
-        switch lookup.outcome(found) {
-        case .success(let answer): .answer([1] + answer)
-        case .failure(let failure): .failure(failure)
-        case .refused(let refusal): .refused(refusal)
-        case .deferred, nil: .answer([0])
-        }
-      })
   }
 
   mutating func removeExpiredKeys(_ output: inout ApplyOutput) {
@@ -118,17 +108,29 @@ extension StateMachine {
 }
 
 /// The stored response to a command with an idempotency key.
-enum StoredAnswer {
-  static func missing(_ record: RecordID) -> Failure {
+public enum StoredAnswer {
+  /// The first byte of a record whose only response was rendered by this node's build.
+  private static let localTag: UInt8 = 3
+
+  /// Returns whether the value of a record may differ between nodes, given the first bytes of its key and
+  /// its value.
+  @inline(__always)
+  public static func isLocal(kind: UInt8, _ tag: @autoclosure () -> UInt8?) -> Bool {
+    kind == Keys.Kind.answer.rawValue && tag() == localTag
+  }
+
+  package static func missing(_ record: RecordID) -> Failure {
     Failure(
       .dataLoss, .internalError,
       "the stored response for this idempotency key (record \(record)) is missing or corrupt")
   }
 
-  static func write(_ answer: Result<Bytes, Refusal>, to record: inout RecordWriter) {
+  static func write(
+    _ answer: Result<Bytes, Refusal>, isLocal: Bool = false, to record: inout RecordWriter
+  ) {
     switch answer {
     case .success(let bytes):
-      record.byte(0)
+      record.byte(isLocal ? localTag : 0)
       record.blob(bytes)
     case .failure(let refusal):
       record.byte(2)
@@ -143,14 +145,14 @@ enum StoredAnswer {
   }
 
   /// - Parameter index: The number of responses that precede this one in the record.
-  static func decode(_ bytes: Bytes, index: UInt8 = 0) -> CommandOutcome? {
+  package static func decode(_ bytes: Bytes, index: UInt8 = 0) -> CommandOutcome? {
     var record = RecordReader(bytes)
     for _ in 0..<index {
       guard record.byte() == 0 else { return nil }
       _ = record.slice(record.count())
     }
     switch record.byte() {
-    case 0:
+    case 0, localTag:
       let body = record.blob()
       return record.isDamaged ? nil : .success(body)
     case 2:

@@ -1,7 +1,7 @@
 import Units
 
 /// A key that is spread evenly over 256 partitions. No result may depend on the partition.
-protocol PartitionKey: Hashable, Sendable {
+package protocol PartitionKey: Hashable, Sendable {
   var partition: Int { get }
 }
 
@@ -18,11 +18,11 @@ extension RecordID: PartitionKey {
 /// entry.
 ///
 /// A partition releases its memory when it becomes empty.
-struct PartitionedDictionary<Key: PartitionKey, Value: Sendable>: Sendable {
+package struct PartitionedDictionary<Key: PartitionKey, Value: Sendable>: Sendable {
   private var partitions = ContiguousArray<[Key: Value]>(repeating: [:], count: 256)
   private(set) var count = 0
 
-  subscript(key: Key) -> Value? {
+  package subscript(key: Key) -> Value? {
     _read { yield partitions[key.partition][key] }
     _modify {
       let partition = key.partition

@@ -2,7 +2,7 @@ extension RandomAccessCollection where Index == Int {
   /// Returns the index of the first element for which `isBefore` is false. All elements for which
   /// it is true must come first.
   @inline(__always)
-  func lowerBound(where isBefore: (Element) -> Bool) -> Int {
+  package func lowerBound(where isBefore: (Element) -> Bool) -> Int {
     var low = startIndex
     var high = endIndex
     while low < high {

@@ -1,3 +1,5 @@
+import Definitions
+
 protocol SparseFields: Sendable, Hashable {
   init()
 }

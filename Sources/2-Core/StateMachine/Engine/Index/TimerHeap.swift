@@ -1,11 +1,11 @@
-import Units
+package import Units
 
 /// A heap of timers, ordered by time and then by id.
 ///
 /// Timers that no longer matter stay in the heap, so the caller must check each one. When most are
 /// stale, the heap is rebuilt without them. It is a plain binary heap, because `walk` has to
 /// traverse it without removing items.
-struct TimerHeap: Sendable {
+package struct TimerHeap: Sendable {
   struct Item: Hashable, Sendable {
     var when: Instant
     var id: RecordID
@@ -25,7 +25,7 @@ struct TimerHeap: Sendable {
   var first: Item? { items.first }
 
   /// The time of the first item, which may be stale.
-  var soonest: Instant? { items.first?.when }
+  package var soonest: Instant? { items.first?.when }
 
   /// O(log n), but O(1) for a time that is later than most others, which is the usual case.
   mutating func insert(_ when: Instant, _ id: RecordID, _ slot: Int32) {

@@ -1,3 +1,4 @@
+import Definitions
 public import Units
 
 /// The key space of the replicated state. The store and the overlay of unwritten changes in front of
@@ -280,7 +281,7 @@ public enum Keys {
     UInt8(truncatingIfNeeded: number >> (56 - 8 * index))
   }
 
-  static func key(_ kind: Kind, _ id: RecordID) -> Bytes { key(kind, id.rawValue) }
+  package static func key(_ kind: Kind, _ id: RecordID) -> Bytes { key(kind, id.rawValue) }
 
   static func key(_ kind: Kind, _ name: String) -> Bytes {
     var key = Bytes()
@@ -308,30 +309,30 @@ public enum Keys {
   }
 
   /// The common prefix of the keys of an attempt's log chunks.
-  static func attemptLog(_ execution: RecordID, _ attempt: UInt16) -> Bytes {
+  package static func attemptLog(_ execution: RecordID, _ attempt: UInt16) -> Bytes {
     var key = key(.log, execution)
     key.append(bigEndian: attempt)
     return key
   }
 
   /// Returns the offset at the end of a log chunk's key.
-  static func logOffset(_ key: Bytes) -> UInt64? {
+  package static func logOffset(_ key: Bytes) -> UInt64? {
     guard key.count == 19 else { return nil }
     var reader = ByteReader(key[11...])
     return reader.bigEndian(UInt64.self)
   }
 
   /// Returns the number that follows a key's kind byte.
-  static func number(_ key: Bytes) -> UInt64? {
+  package static func number(_ key: Bytes) -> UInt64? {
     guard key.count >= 9 else { return nil }
     var reader = ByteReader(key[1...])
     return reader.bigEndian(UInt64.self)
   }
 
-  static func id(_ key: Bytes) -> RecordID? { number(key).map { RecordID($0) } }
+  package static func id(_ key: Bytes) -> RecordID? { number(key).map { RecordID($0) } }
 
   /// Returns the second of the two numbers that follow a key's kind byte.
-  static func secondID(_ key: Bytes) -> RecordID? {
+  package static func secondID(_ key: Bytes) -> RecordID? {
     guard key.count == 17 else { return nil }
     var reader = ByteReader(key[9...])
     return reader.bigEndian(UInt64.self).map { RecordID($0) }
@@ -356,5 +357,18 @@ public enum Keys {
     precondition(!upper.isEmpty, "a key prefix must contain a byte other than 0xFF")
     upper[upper.count - 1] += 1
     return Range(lower: prefix, upper: upper)
+  }
+}
+
+extension RecordWriter {
+  /// Writes the beginning of a key, in the same format as `Keys.key`.
+  mutating func key(_ kind: Keys.Kind, _ number: UInt64) {
+    arena.append(kind.rawValue)
+    arena.append(bigEndian: number)
+  }
+
+  mutating func key(_ kind: Keys.Kind, _ group: UInt64, _ id: RecordID) {
+    key(kind, group)
+    keyPart(id.rawValue)
   }
 }

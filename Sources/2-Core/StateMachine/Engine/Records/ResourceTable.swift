@@ -1,7 +1,8 @@
-import Units
+package import Definitions
+package import Units
 
 /// A record that users create, name, update and delete.
-protocol StoredResource: Sendable {
+package protocol StoredResource: Sendable {
   static var keyKind: Keys.Kind { get }
   static var kind: Refusal.ResourceKind { get }
 
@@ -16,32 +17,34 @@ protocol StoredResource: Sendable {
 }
 
 /// Holds the resources of one kind, and implements the checks and storage that all kinds share.
-struct ResourceTable<Resource: StoredResource>: Sendable {
+package struct ResourceTable<Resource: StoredResource>: Sendable {
   /// The resources, sorted by id as pagination requires.
-  private(set) var all: [Resource] = []
+  package private(set) var all: [Resource] = []
   private var ids: [String: RecordID] = [:]
 
   /// After changing a stored field of a resource, the caller must call `write`.
-  subscript(index: Int) -> Resource {
+  package subscript(index: Int) -> Resource {
     _read { yield all[index] }
     _modify { yield &all[index] }
   }
 
-  func index(of id: RecordID) -> Int? {
+  package func index(of id: RecordID) -> Int? {
     let index = all.lowerBound(where: { $0.id < id })
     return index < all.count && all[index].id == id ? index : nil
   }
 
-  func index(named name: String) -> Int? { ids[name].flatMap(index(of:)) }
+  package func index(named name: String) -> Int? { ids[name].flatMap(index(of:)) }
 
-  func index(nameOrID text: String) -> Int? {
+  package func index(nameOrID text: String) -> Int? {
     index(named: text) ?? RecordID(text: text).flatMap(index(of:))
   }
 
   /// Returns the index of the resource that a request identifies by name or id.
   ///
   /// - Parameter version: the version that the resource must have; 0 accepts any version.
-  func find(_ text: String, field: String, expecting version: UInt64 = 0) throws(Refusal) -> Int {
+  package func find(_ text: String, field: String, expecting version: UInt64 = 0) throws(Refusal)
+    -> Int
+  {
     guard !text.isEmpty else { throw .required(field) }
     guard let index = index(nameOrID: text) else { throw .notFound(Resource.kind, name: text) }
     guard version == 0 || version == all[index].version else {

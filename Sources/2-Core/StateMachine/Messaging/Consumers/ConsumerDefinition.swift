@@ -1,29 +1,30 @@
-import Messages
-import Units
+package import Definitions
+package import Messages
+package import Units
 
 /// The user-defined settings of a consumer. The message is stored with its defaults filled in.
-struct ConsumerDefinition: Sendable {
-  var message: Consumer
+package struct ConsumerDefinition: Sendable {
+  package var message: Consumer
   /// The job that receives the events. It is stored by id, so that a later job with the same name
   /// does not receive them.
-  var job = RecordID.none
-  let matcher: EventMatcher
+  package var job = RecordID.none
+  package let matcher: EventMatcher
   /// The people who moved the cursor, or replayed or requeued events, and the next offset at that time.
   var redeliveries: [(principal: String, end: UInt64)] = []
 
   static let maxInFlight: UInt32 = 10_000
   static let maxDuration = TimeSpan.hours(24)
-  static let defaultLaggingAfter = TimeSpan.minutes(10)
+  package static let defaultLaggingAfter = TimeSpan.minutes(10)
   static let maxLaggingAfter = TimeSpan.hours(24 * 366)
 
-  var isPaused: Bool { message.pause != nil }
+  package var isPaused: Bool { message.pause != nil }
 
   func requesters(ofEventAt offset: UInt64) -> [String] {
     [message.author] + redeliveries.filter { offset < $0.end }.map(\.principal)
   }
 
   /// The default is not stored, so a consumer's record may lack this field.
-  var laggingAfter: TimeSpan {
+  package var laggingAfter: TimeSpan {
     message.laggingAfter.flatMap { $0 > .zero ? $0 : nil } ?? ConsumerDefinition.defaultLaggingAfter
   }
 
@@ -179,19 +180,8 @@ struct ConsumerDefinition: Sendable {
     }
     if record.isDamaged { return nil }
   }
-
-  // MARK: Selection
-
-  /// Tests whether an event belongs to the consumer. A job does not receive `listener.stopped`
-  /// events, because each could stop the job and publish another one, in an endless loop.
-  var test: EventScan.Test {
-    { [matcher, hasJob = job != .none] event, work in
-      !(hasJob && (event.isStopNote || event.isPing && !matcher.asksForPings))
-        && matcher.matches(event, work: &work)
-    }
-  }
 }
 
 extension EventRecord {
-  var isStopNote: Bool { source == StateMachine.systemSource && name == "listener.stopped" }
+  package var isStopNote: Bool { source == StateMachine.systemSource && name == "listener.stopped" }
 }

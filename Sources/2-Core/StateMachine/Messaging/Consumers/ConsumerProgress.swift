@@ -1,33 +1,34 @@
-import Messages
-import Units
+package import Definitions
+package import Messages
+package import Units
 
 /// A consumer's position and counters. They are stored separately from its definition, because most
 /// entries that concern the consumer change them.
-struct ConsumerProgress: Hashable, Sendable {
+package struct ConsumerProgress: Hashable, Sendable {
   /// The cursor. Each of the consumer's earlier events is pending, settled, or counted as lost.
-  var next: UInt64 = 1
+  package var next: UInt64 = 1
   /// The events in `next..<counted` have been counted, and `backlog` of them belong to the
   /// consumer.
-  var counted: UInt64 = 1
-  var backlog: UInt64 = 0
+  package var counted: UInt64 = 1
+  package var backlog: UInt64 = 0
   /// A lower bound on the times of the events in the backlog.
-  var backlogTime = Instant.epoch
+  package var backlogTime = Instant.epoch
   /// Increases whenever the leader's earlier reads for the consumer become invalid.
   var revision: UInt64 = 1
   var lastToken: UInt64 = 0
   /// The highest offset that was ever delivered.
-  var delivered: UInt64 = 0
-  var acknowledged: UInt64 = 0
-  var redeliveries: UInt64 = 0
-  var coalesced: UInt64 = 0
-  var lost: UInt64 = 0
+  package var delivered: UInt64 = 0
+  package var acknowledged: UInt64 = 0
+  package var redeliveries: UInt64 = 0
+  package var coalesced: UInt64 = 0
+  package var lost: UInt64 = 0
   /// The gap to report to the next client.
-  var gap = ConsumerGap()
+  package var gap = ConsumerGap()
   /// When the latest delivery began.
-  var lastDelivery: Instant?
+  package var lastDelivery: Instant?
   /// The dead letters that retention has deleted since the last discard, and when it last did so.
-  var expiredLetters: UInt64 = 0
-  var lastExpiry = Instant.epoch
+  package var expiredLetters: UInt64 = 0
+  package var lastExpiry = Instant.epoch
 
   init() {}
 
@@ -99,7 +100,7 @@ struct ConsumerProgress: Hashable, Sendable {
 
 /// The range of offsets in which a consumer has missed events since a gap was last reported to a
 /// client.
-struct ConsumerGap: Hashable, Sendable {
+package struct ConsumerGap: Hashable, Sendable {
   private var first: UInt64 = 0
   private var last: UInt64 = 0
   /// The number of missed events. 0 for a gap caused by a restore, where the number is unknown.
@@ -107,7 +108,7 @@ struct ConsumerGap: Hashable, Sendable {
 
   init() {}
 
-  var isEmpty: Bool { first == 0 }
+  package var isEmpty: Bool { first == 0 }
 
   mutating func add(_ range: ClosedRange<UInt64>, count: UInt64) {
     first = isEmpty ? range.lowerBound : min(first, range.lowerBound)
@@ -115,7 +116,7 @@ struct ConsumerGap: Hashable, Sendable {
     self.count += count
   }
 
-  var message: SubscribeResponse.Gap? {
+  package var message: SubscribeResponse.Gap? {
     if isEmpty { return nil }
     let reason =
       count > 0 ? "trimmed by retention" : "the log went on here after a restore or a recovery"
@@ -126,7 +127,7 @@ struct ConsumerGap: Hashable, Sendable {
     for number in [first, last, count] { record.number(number) }
   }
 
-  init(from record: inout RecordReader) {
+  package init(from record: inout RecordReader) {
     (first, last, count) = (record.number(), record.number(), record.number())
   }
 }

@@ -1,29 +1,30 @@
+package import Definitions
 import Messages
-import Units
+package import Units
 
 /// A consumer: a cursor in the event log, the unsettled events before the cursor, and dead letters.
 /// Events after the cursor take no memory.
-struct ConsumerState: StoredResource {
-  static let keyKind = Keys.Kind.consumer
-  static let kind = Refusal.ResourceKind.consumer
+package struct ConsumerState: StoredResource {
+  package static let keyKind = Keys.Kind.consumer
+  package static let kind = Refusal.ResourceKind.consumer
 
   /// The maximum number of pending events in addition to `max_in_flight`. These wait for their key
   /// or their backoff.
   static let maxWaiting = 10_000
   static let maxDeadLetters = 10_000
 
-  let id: RecordID
-  var definition: ConsumerDefinition {
+  package let id: RecordID
+  package var definition: ConsumerDefinition {
     didSet {
       if definition.message.mode != window.mode {
         window = DeliveryWindow(definition.message.mode, window.all)
       }
     }
   }
-  var progress = ConsumerProgress()
-  private(set) var window: DeliveryWindow
-  private(set) var deadLetters: [UInt64: DeadEvent] = [:]
-  private(set) var deadOffsets = SortedDeque<UInt64>()
+  package var progress = ConsumerProgress()
+  package private(set) var window: DeliveryWindow
+  package private(set) var deadLetters: [UInt64: DeadEvent] = [:]
+  package private(set) var deadOffsets = SortedDeque<UInt64>()
 
   init(_ id: RecordID, _ definition: ConsumerDefinition) {
     self.id = id
@@ -31,22 +32,22 @@ struct ConsumerState: StoredResource {
     window = DeliveryWindow(definition.message.mode)
   }
 
-  init?(_ id: RecordID, _ bytes: Bytes) {
+  package init?(_ id: RecordID, _ bytes: Bytes) {
     guard let definition = ConsumerDefinition(bytes) else { return nil }
     self.init(id, definition)
   }
 
-  func encoded() -> Bytes { definition.encoded() }
+  package func encoded() -> Bytes { definition.encoded() }
 
-  var name: String { definition.message.name }
-  var version: UInt64 { definition.message.version }
-  var acknowledgedOffset: UInt64 { (window.inOrder.first ?? progress.next) - 1 }
-  var lag: UInt64 { UInt64(window.count) + progress.backlog }
+  package var name: String { definition.message.name }
+  package var version: UInt64 { definition.message.version }
+  package var acknowledgedOffset: UInt64 { (window.inOrder.first ?? progress.next) - 1 }
+  package var lag: UInt64 { UInt64(window.count) + progress.backlog }
   /// The number of events that the consumer holds in memory.
   var size: Int { window.count + deadLetters.count }
 
   /// The number of additional events that may be in flight.
-  var credit: Int {
+  package var credit: Int {
     max(0, (window.mode == .strict ? 1 : Int(definition.message.maxInFlight)) - window.inFlight)
   }
 

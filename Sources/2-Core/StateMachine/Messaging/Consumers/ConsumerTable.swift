@@ -1,10 +1,11 @@
+import Definitions
 import Messages
 import Units
 
 /// All consumers and the indexes over them. Every change goes through `change`, which keeps the
 /// indexes up to date.
-struct ConsumerTable: Sendable {
-  private(set) var resources = ResourceTable<ConsumerState>()
+package struct ConsumerTable: Sendable {
+  package private(set) var resources = ResourceTable<ConsumerState>()
   /// The earliest timer of each consumer that has one.
   private(set) var timers = SortedDeque<DueItem<RecordID>>()
   /// The deliveries to jobs, by execution id.
@@ -19,15 +20,15 @@ struct ConsumerTable: Sendable {
   /// it.
   private static let reservedSize = 100
 
-  subscript(index: Int) -> ConsumerState { _read { yield resources[index] } }
+  package subscript(index: Int) -> ConsumerState { _read { yield resources[index] } }
 
   /// Returns how many more of a consumer's events may be pending.
-  func capacity(_ index: Int) -> Int {
+  package func capacity(_ index: Int) -> Int {
     let limit = Int(self[index].definition.message.maxInFlight) + ConsumerState.maxWaiting
     return capacity(used: self[index].window.count, of: limit)
   }
 
-  func acceptsDeadLetter(_ index: Int) -> Bool {
+  package func acceptsDeadLetter(_ index: Int) -> Bool {
     capacity(used: self[index].deadLetters.count, of: ConsumerState.maxDeadLetters) > 0
   }
 

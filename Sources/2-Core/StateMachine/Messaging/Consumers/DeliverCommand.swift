@@ -1,33 +1,33 @@
-public import Messages
+import Definitions
 public import Units
 
 /// Moves a consumer's cursor past events that the leader has read, and delivers the events that the
 /// ordering mode allows. Apply checks everything again, so commands that were planned concurrently
 /// do no harm.
-struct DeliverCommand: Hashable, Sendable {
+package struct DeliverCommand: Hashable, Sendable {
   let consumer: RecordID
   let revision: UInt64
   /// The maximum number of deliveries.
-  let count: Int
+  package let count: Int
   /// The consumer's events from its cursor up to `end`.
-  var found: [EventStub] = []
-  var end: UInt64 = 0
+  package var found: [EventStub] = []
+  package var end: UInt64 = 0
   /// A lower bound on the times of the events from `end` on.
-  var endTime = Instant.epoch
+  package var endTime = Instant.epoch
   /// The offsets of pending events that are no longer in the store.
-  var missing: [UInt64] = []
+  package var missing: [UInt64] = []
   /// The offsets of the events that the leader has loaded and can send to clients.
-  var offered: [UInt64] = []
+  package var offered: [UInt64] = []
   /// Used instead of `offered` for a job, because its executions need the payloads.
-  var events: [EventRecord] = []
+  package var events: [EventRecord] = []
 
-  init(_ consumer: borrowing ConsumerState, count: Int) {
+  package init(_ consumer: borrowing ConsumerState, count: Int) {
     self.consumer = consumer.id
     revision = consumer.progress.revision
     self.count = count
   }
 
-  func encoded() -> Bytes {
+  package func encoded() -> Bytes {
     var record = RecordWriter(capacity: 64 + 48 * found.count)
     record.byte(1)
     record.id(consumer)
@@ -60,12 +60,13 @@ struct DeliverCommand: Hashable, Sendable {
 public struct DeliveryPlan: Sendable {
   /// The body of `CommandKind.deliver`.
   public let command: Bytes
-  private let events: [EventRecord]
-  private let timeout: TimeSpan
+  package let events: [EventRecord]
+  package let timeout: TimeSpan
 
   public static let maxCount = 1_000
 
-  static func encode(_ command: DeliverCommand, _ events: [EventRecord], timeout: TimeSpan) -> Bytes
+  package static func encode(_ command: DeliverCommand, _ events: [EventRecord], timeout: TimeSpan)
+    -> Bytes
   {
     var record = RecordWriter()
     record.blob(command.encoded())
@@ -94,22 +95,6 @@ public struct DeliveryPlan: Sendable {
       record.time(item.due ?? .epoch)
     }
     return record.bytes
-  }
-
-  /// Builds the client's response by adding the events to the command's result.
-  public func response(to receipt: Bytes) -> FetchResponse {
-    var record = RecordReader(receipt)
-    var response = FetchResponse(gap: ConsumerGap(from: &record).message)
-    for _ in 0..<record.items() {
-      let offset = record.number()
-      var event = Rendering.event(events[events.lowerBound(where: { $0.offset < offset })])
-      event.replayed = record.flag()
-      response.deliveries.append(
-        Delivery(
-          event: event, token: record.number(), count: UInt32(clamping: record.number()),
-          deadlineTime: record.time(), acknowledgeTimeout: timeout))
-    }
-    return response
   }
 }
 

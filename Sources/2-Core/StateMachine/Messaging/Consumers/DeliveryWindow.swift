@@ -1,4 +1,4 @@
-import Messages
+package import Messages
 import Units
 
 /// A timer for an event or a consumer.
@@ -19,7 +19,7 @@ struct DueItem<Subject: Comparable & Sendable>: Comparable, Sendable {
 ///
 /// Only one suspect is ready or in flight at a time. An event that crashes its reader therefore
 /// cannot use up the deliveries of the events that were fetched together with it.
-struct DeliveryWindow: Sendable {
+package struct DeliveryWindow: Sendable {
   private struct Lane: Sendable {
     var offsets = SortedDeque<UInt64>()
     /// Exceeds 1 only after the mode has changed.
@@ -36,16 +36,16 @@ struct DeliveryWindow: Sendable {
     static func < (left: Suspect, right: Suspect) -> Bool { left.token < right.token }
   }
 
-  let mode: Consumer.Mode
+  package let mode: Consumer.Mode
   private var items: [UInt64: PendingEvent] = [:]
   private var lanes: [Hash128: Lane] = [:]
   /// The offsets of the events that arrived through the cursor.
-  private(set) var inOrder = SortedDeque<UInt64>()
+  package private(set) var inOrder = SortedDeque<UInt64>()
   /// The offsets of the events that were replayed or requeued.
-  private(set) var repeated = SortedDeque<UInt64>()
-  private(set) var ready = SortedDeque<UInt64>()
+  package private(set) var repeated = SortedDeque<UInt64>()
+  package private(set) var ready = SortedDeque<UInt64>()
   private(set) var timers = SortedDeque<DueItem<UInt64>>()
-  private(set) var inFlight = 0
+  package private(set) var inFlight = 0
   /// The suspects that the mode allows to be delivered.
   private var suspects = SortedDeque<Suspect>()
   private var suspectsInFlight = 0
@@ -55,14 +55,14 @@ struct DeliveryWindow: Sendable {
     for event in events { self[event.offset] = event }
   }
 
-  var count: Int { items.count }
+  package var count: Int { items.count }
 
-  var areSuspectsWaiting: Bool { suspectsInFlight > 0 && !suspects.isEmpty }
+  package var areSuspectsWaiting: Bool { suspectsInFlight > 0 && !suspects.isEmpty }
 
   /// All pending events, in an order that is the same on every node.
   var all: [PendingEvent] { (Array(repeated) + inOrder).compactMap { items[$0] } }
 
-  subscript(offset: UInt64) -> PendingEvent? {
+  package subscript(offset: UInt64) -> PendingEvent? {
     get { items[offset] }
     set {
       let old = items[offset]

@@ -1,18 +1,19 @@
+import Definitions
 import Messages
-import Units
+package import Units
 
 /// The part of an event that a consumer keeps in memory. The rest is read from the store for each
 /// delivery.
-struct EventStub: Hashable, Sendable {
-  let offset: UInt64
-  let id: RecordID
-  let time: Instant
+package struct EventStub: Hashable, Sendable {
+  package let offset: UInt64
+  package let id: RecordID
+  package let time: Instant
   /// Zero if the event has no key.
   let keyHash: Hash128
   /// The approximate size of a delivery, in bytes.
-  let size: Int
+  package let size: Int
 
-  init(_ event: EventRecord) {
+  package init(_ event: EventRecord) {
     (offset, id, time) = (event.offset, event.id, event.time)
     keyHash = event.key.isEmpty ? .zero : Hash128(of: Bytes(event.key.utf8))
     size = event.headers.reduce(256 + event.key.utf8.count + event.payload.count) {
@@ -35,7 +36,7 @@ struct EventStub: Hashable, Sendable {
 }
 
 /// An event that a consumer's cursor has passed, and that is neither acknowledged nor a dead letter.
-struct PendingEvent: Hashable, Sendable {
+package struct PendingEvent: Hashable, Sendable {
   enum Phase: UInt8, Hashable, Sendable, CaseIterable {
     case waiting = 1
     /// The event is in flight until `due`, or until its execution ends.
@@ -50,7 +51,7 @@ struct PendingEvent: Hashable, Sendable {
     case deadLetter = 3
   }
 
-  let event: EventStub
+  package let event: EventStub
   let origin: Origin
   /// Identifies the event's record. Serials never repeat, so a record that is deleted soon never
   /// reaches the disk.
@@ -109,12 +110,12 @@ struct PendingEvent: Hashable, Sendable {
 }
 
 /// A dead letter of a consumer.
-struct DeadEvent: Hashable, Sendable {
-  let event: EventStub
-  let deliveries: UInt32
+package struct DeadEvent: Hashable, Sendable {
+  package let event: EventStub
+  package let deliveries: UInt32
   /// The reason that a client gave, or a code.
-  let reason: String
-  let time: Instant
+  package let reason: String
+  package let time: Instant
 
   static let maxReasonBytes = 512
 

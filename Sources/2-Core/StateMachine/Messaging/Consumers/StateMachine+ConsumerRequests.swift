@@ -1,3 +1,4 @@
+package import Definitions
 import Messages
 import Units
 
@@ -24,7 +25,7 @@ extension StateMachine {
     consumer.progress.restart(at: start)
     // Build the response first. Otherwise the consumer's own `consumer.created` event would make it
     // appear to be still counting.
-    let outcome = answer(output) { Rendering.consumer(self, consumer).encoded() }
+    let outcome = answer(.consumer(consumer), &output)
     if request.validateOnly { return outcome }
     announce("created", consumer: consumers.insert(consumer, &output), command.principal, &output)
     return outcome
@@ -56,7 +57,7 @@ extension StateMachine {
     if request.validateOnly || new.encoded() == old.encoded() {
       var consumer = consumers[index]
       consumer.definition = new
-      return answer(output) { Rendering.consumer(self, consumer).encoded() }
+      return answer(.consumer(consumer), &output)
     }
     consumers.change(index) { consumer in
       consumer.definition = new
@@ -98,7 +99,7 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     let index = try consumers.resources.find(request.consumer, field: "consumer")
     guard consumers[index].definition.isPaused else {
-      return answer(output) { Rendering.consumer(self, consumers[index]).encoded() }
+      return answer(.consumer(consumers[index]), &output)
     }
     return resume(consumer: index, command.principal, &output)
   }
@@ -125,7 +126,7 @@ extension StateMachine {
   }
 
   /// Returns the offset at which reading begins. 0 and 1 mean the oldest stored event.
-  func cursor(at offset: UInt64, _ field: String) throws(Refusal) -> UInt64 {
+  package func cursor(at offset: UInt64, _ field: String) throws(Refusal) -> UInt64 {
     guard offset <= 1 || (events.first...events.next).contains(offset) else {
       throw .offsetOutOfRange(field, offset: offset, first: events.first, last: events.next - 1)
     }
@@ -151,7 +152,7 @@ extension StateMachine {
       consumer.definition.message.updateTime = time
     }
     consumers.resources.write(index, &output)
-    let outcome = answer(output) { Rendering.consumer(self, consumers[index]).encoded() }
+    let outcome = answer(.consumer(consumers[index]), &output)
     announce(change, consumer: index, principal, &output)
     return outcome
   }

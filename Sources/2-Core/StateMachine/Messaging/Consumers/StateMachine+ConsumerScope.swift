@@ -1,3 +1,4 @@
+public import Definitions
 import Messages
 public import Units
 
@@ -36,7 +37,7 @@ extension StateMachine {
     CommandScope(scope(consumer: text).items, subject: nil)
   }
 
-  func scope(of target: EventSelection.Target, named name: String) -> CommandScope {
+  package func scope(of target: EventSelection.Target, named name: String) -> CommandScope {
     guard target.isJob else { return scope(consumer: target.id == .none ? name : target.id.text) }
     let job = self.target(ofJob: target.id == .none ? name : target.id.text)
     return CommandScope([Item(kind: .job, name: name, target: job)])

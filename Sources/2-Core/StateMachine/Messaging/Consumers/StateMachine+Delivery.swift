@@ -1,8 +1,9 @@
+import Definitions
 import Messages
 import Units
 
 /// The reason why a consumer is not advancing, as reported in `Consumer.waiting`.
-enum ConsumerObstacle: String {
+package enum ConsumerObstacle: String {
   case paused = "PAUSED"
   case held = "HELD"
   case jobMissing = "JOB_MISSING"
@@ -16,7 +17,7 @@ enum ConsumerObstacle: String {
 /// Starts deliveries.
 extension StateMachine {
   /// Returns the obstacle that prevents all deliveries, if there is one.
-  func obstacle(at consumer: borrowing ConsumerState) -> ConsumerObstacle? {
+  package func obstacle(at consumer: borrowing ConsumerState) -> ConsumerObstacle? {
     if consumer.definition.isPaused { return .paused }
     if heldSince != nil { return .held }
     if consumer.definition.job == .none { return nil }

@@ -1,55 +1,56 @@
-import Messages
-import Units
+package import Definitions
+package import Messages
+package import Units
 
 /// An event type: the declared properties of the events that match a name or a pattern.
-struct EventTypeState: StoredResource, Hashable {
-  static let keyKind = Keys.Kind.eventType
-  static let kind = Refusal.ResourceKind.eventType
+package struct EventTypeState: StoredResource, Hashable {
+  package static let keyKind = Keys.Kind.eventType
+  package static let kind = Refusal.ResourceKind.eventType
   static let defaultHardCap: UInt64 = 1 << 30
 
-  var id = RecordID.none
-  var version: UInt64 = 1
+  package var id = RecordID.none
+  package var version: UInt64 = 1
   /// The name and the fields that users set.
-  var definition: EventType
+  package var definition: EventType
   /// The module that declared the type. Empty if a request created it.
-  var module = ""
+  package var module = ""
   /// Whether a request has changed the type. An edited type outlives its module.
   var isEdited = false
-  var creator: String
-  var created: Instant
-  var updated: Instant
+  package var creator: String
+  package var created: Instant
+  package var updated: Instant
 
-  init(name: String, creator: String, at time: Instant) {
+  package init(name: String, creator: String, at time: Instant) {
     definition = EventType(name: name)
     self.creator = creator
     (created, updated) = (time, time)
   }
 
-  var name: String { definition.name }
+  package var name: String { definition.name }
 
   /// Whether the type's events are exempt from the cluster's retention.
-  var hasRule: Bool { definition.retention != nil || definition.consumersWin }
+  package var hasRule: Bool { definition.retention != nil || definition.consumersWin }
 
   /// The hard cap in bytes, or nil unless `consumers_win` is set.
-  var hardCap: UInt64? {
+  package var hardCap: UInt64? {
     guard definition.consumersWin else { return nil }
     return definition.hardCapBytes == 0 ? EventTypeState.defaultHardCap : definition.hardCapBytes
   }
 
   /// The retention limits. They stay below the hard cap, or else a type would remain full after its
   /// consumers have caught up.
-  var bound: Volume {
+  package var bound: Volume {
     var bound = Volume(
       count: definition.retention?.count ?? 0, bytes: definition.retention?.bytes ?? 0)
     if let hardCap { bound.bytes = bound.bytes == 0 ? hardCap / 2 : min(bound.bytes, hardCap - 1) }
     return bound
   }
 
-  func age(_ settings: MachineSettings) -> TimeSpan {
+  package func age(_ settings: MachineSettings) -> TimeSpan {
     definition.retention?.age ?? settings.eventAge
   }
 
-  func encoded() -> Bytes {
+  package func encoded() -> Bytes {
     var record = RecordWriter()
     record.byte(1)
     record.number(version)
@@ -62,7 +63,7 @@ struct EventTypeState: StoredResource, Hashable {
     return record.bytes
   }
 
-  init?(_ id: RecordID, _ bytes: Bytes) {
+  package init?(_ id: RecordID, _ bytes: Bytes) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }
     self.id = id
@@ -79,5 +80,5 @@ struct EventTypeState: StoredResource, Hashable {
 }
 
 extension MachineSettings {
-  var eventAge: TimeSpan { .milliseconds(Int64(clamping: keepEvents)) }
+  package var eventAge: TimeSpan { .milliseconds(Int64(clamping: keepEvents)) }
 }

@@ -1,29 +1,32 @@
+import Definitions
 import Messages
-import Units
+package import Units
 
 /// The event types, with lookups for the types that apply to an event.
-struct EventTypeTable: Sendable {
+package struct EventTypeTable: Sendable {
   /// The maximum number of types that requests can create. Manifests may exceed it, because they
   /// have their own limits.
   static let maxCount = 10_000
   /// The maximum number of types with a wildcard. Each event is compared with all of them.
   static let maxPatterns = 256
 
-  private(set) var resources = ResourceTable<EventTypeState>()
+  package private(set) var resources = ResourceTable<EventTypeState>()
   /// The patterns of the types that have a wildcard, and of the types that have a retention rule.
   /// Both lists start with the most specific.
   private(set) var patterns: [TypePattern] = []
-  private(set) var rules: [TypePattern] = []
+  package private(set) var rules: [TypePattern] = []
   /// False until `adoptEmitters` has found nothing to do. The flag only avoids repeating that
   /// search, so it is not stored.
   var hasAllEmitters = false
 
-  var isEmpty: Bool { resources.all.isEmpty }
+  package var isEmpty: Bool { resources.all.isEmpty }
 
-  subscript(name: String) -> EventTypeState? { resources.index(named: name).map { resources[$0] } }
+  package subscript(name: String) -> EventTypeState? {
+    resources.index(named: name).map { resources[$0] }
+  }
 
   /// Returns the index of an event's most specific type among those that satisfy `isWanted`.
-  func index(
+  package func index(
     for name: String, where isWanted: (EventTypeState) -> Bool = { _ in true }
   ) -> Int? {
     guard !isEmpty, name.utf8.count <= ReportRules.maxEventNameBytes else { return nil }
@@ -38,13 +41,13 @@ struct EventTypeTable: Sendable {
 
   /// Returns the index of the type whose retention rule applies to an event, or nil if the
   /// cluster's rule applies.
-  func ruleIndex(for name: String) -> Int? {
+  package func ruleIndex(for name: String) -> Int? {
     rules.isEmpty ? nil : index(for: name) { $0.hasRule }
   }
 
   /// Returns the types that count an event: the most specific type, and the type whose retention
   /// rule applies.
-  func counting(_ name: String) -> [RecordID] {
+  package func counting(_ name: String) -> [RecordID] {
     guard let own = index(for: name) else { return [] }
     guard !resources[own].hasRule, let other = ruleIndex(for: name) else {
       return [resources[own].id]

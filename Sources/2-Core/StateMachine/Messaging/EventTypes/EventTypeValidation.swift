@@ -1,9 +1,9 @@
+import Definitions
 import Messages
 import Units
 
 /// Reads the fields that users set on an event type.
 enum EventTypeValidation {
-  static let maxOwnerBytes = 256
   static let minHardCap: UInt64 = 1_024
 
   private static let fields = [
@@ -43,7 +43,7 @@ enum EventTypeValidation {
   private static func check(_ type: EventTypeState) throws(Refusal) {
     let given = type.definition
     try Bounds.check(text: given.description, "event_type.description")
-    try Bounds.check(text: given.owner, "event_type.owner", maxOwnerBytes)
+    try Bounds.check(text: given.owner, "event_type.owner", EmitterDeclaration.maxOwnerBytes)
     try Bounds.check(labels: given.labels, "event_type.labels")
     _ = try Bounds.check(
       span: given.retention?.age, "event_type.retention.age", RetentionValidation.maxAge)

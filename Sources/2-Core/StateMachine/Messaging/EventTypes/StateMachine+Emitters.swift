@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 public import Units
 
@@ -169,5 +170,27 @@ extension EventType {
     take(\.owner, overrides: isOwner)
     take(\.schema, overrides: true)
     take(\.retention, overrides: true)
+  }
+}
+
+extension ModuleState {
+  /// The event names of the module's emitters, followed by those of its routes. A name may appear
+  /// more than once.
+  var declaredEvents: [String] { emitters.map(\.key) + routes.map(\.event) }
+
+  /// Returns the manifest's declaration of an event, or nil if the manifest does not declare the
+  /// event.
+  func eventType(_ name: String) -> EventType? {
+    var type = EventType(name: name, module: self.name, creator: appliedBy)
+    guard let index = emitters.firstIndex(where: { $0.key == name }) else {
+      return routes.contains { $0.event == name } ? type : nil
+    }
+    type.description = emitters[index].value
+    if let declared = declarations.dropFirst(index).first {
+      type.schema = declared.schema
+      type.retention = declared.retention
+      type.owner = declared.owner
+    }
+    return type
   }
 }

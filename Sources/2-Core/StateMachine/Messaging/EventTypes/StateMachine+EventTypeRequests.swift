@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -18,7 +19,7 @@ extension StateMachine {
       type.id = entry.nextID()
       replaceEventType(nil, with: type, &output)
     }
-    return answer(output) { encoded(type, for: command) }
+    return answer(.eventType(type, principal: command.principal), &output)
   }
 
   mutating func updateEventType(
@@ -34,7 +35,7 @@ extension StateMachine {
       type.isEdited = true
       replaceEventType(old, with: type, &output)
     }
-    return answer(output) { encoded(type, for: command) }
+    return answer(.eventType(type, principal: command.principal), &output)
   }
 
   mutating func deleteEventType(
@@ -54,10 +55,6 @@ extension StateMachine {
     if eventTypes[text] == nil, RuntimeEvents.contains(text) { throw .builtInEventType(text) }
     return eventTypes.resources[
       try eventTypes.resources.find(text, field: field, expecting: version)]
-  }
-
-  private func encoded(_ type: EventTypeState, for command: Invocation) -> Bytes {
-    EventTypeView(self, visibility(for: command.principal)).message(type).encoded()
   }
 
   // MARK: Rights

@@ -1,15 +1,5 @@
-import Messages
-public import Units
+import Definitions
 
-/// The schema that the payloads of an event type must satisfy.
-public struct EventSchema: Sendable {
-  public var type: String
-  public var id: RecordID
-  public var version: UInt64
-  public var source: Bytes
-}
-
-/// The effects of event types on publishers, consumers and retention.
 extension StateMachine {
   /// Returns the reason why a client or a handler cannot publish the event, or nil if it can.
   /// `Services` checks the schema.
@@ -22,49 +12,6 @@ extension StateMachine {
       eventLedger[eventTypes.resources[index].id].volume.bytes >= cap
     else { return nil }
     return .eventTypeFull(eventTypes.resources[index].name, cap: cap, isFinal: false)
-  }
-
-  public var hasEventTypes: Bool { !eventTypes.isEmpty }
-
-  public func schema(ofEvent name: String) -> EventSchema? {
-    guard let index = eventTypes.index(for: name, where: { !$0.definition.schema.isEmpty }) else {
-      return nil
-    }
-    let type = eventTypes.resources[index]
-    return EventSchema(
-      type: type.name, id: type.id, version: type.version, source: type.definition.schema)
-  }
-
-  /// Returns the pairs of this type and another in which the narrower type's retention can delete
-  /// events that the wider type protects with `consumers_win`.
-  public func unprotectedTypes(beside name: String, consumersWin: Bool) -> [(
-    narrow: String, wide: String
-  )] {
-    let own = TypePattern(name)
-    return eventTypes.rules.compactMap { other in
-      guard other != own, other.overlaps(own), (other < own) == consumersWin,
-        (eventTypes[other.text]?.hardCap == nil) == consumersWin
-      else { return nil }
-      return consumersWin ? (other.text, name) : (name, other.text)
-    }
-  }
-
-  /// Returns the lowest age at which retention removes matching events, or nil if `consumers_win`
-  /// protects all of them.
-  func eventAge(of matcher: EventMatcher) -> TimeSpan? {
-    guard !eventTypes.rules.isEmpty else { return settings.eventAge }
-    var ages: [TimeSpan] = []
-    selecting: for wanted in matcher.typePatterns {
-      for rule in eventTypes.rules where rule.overlaps(wanted) {
-        guard let type = eventTypes[rule.text],
-          !rule.isSystem || matcher.coversAny(ofRuntime: rule.runtimeNames)
-        else { continue }
-        if type.hardCap == nil { ages.append(type.age(settings)) }
-        if rule.includes(wanted) { continue selecting }
-      }
-      ages.append(settings.eventAge)
-    }
-    return ages.min()
   }
 
   /// Creates, changes or deletes a type. Types that gain or lose stored events as a result are
@@ -91,16 +38,6 @@ extension StateMachine {
         eventLedger.recount(other.id, among: stored)
       }
     }
-  }
-}
-
-extension EventMatcher {
-  var typePatterns: [TypePattern] {
-    (filter.names.isEmpty ? ["**"] : filter.names).map { TypePattern($0) }
-  }
-
-  func coversAny(ofRuntime names: [String]) -> Bool {
-    names.contains { covers(name: $0, isSystem: true) }
   }
 }
 

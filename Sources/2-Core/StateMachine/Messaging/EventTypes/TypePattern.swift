@@ -1,6 +1,6 @@
 /// A valid event name or pattern, split into parts for comparison. More specific patterns sort
 /// first: at the first part that differs, a word comes before `*`, and `*` comes before `**`.
-struct TypePattern: Sendable, Hashable, Comparable {
+package struct TypePattern: Sendable, Hashable, Comparable {
   private enum Part: Hashable, Comparable {
     case dot, colon
     case word(String)
@@ -8,12 +8,12 @@ struct TypePattern: Sendable, Hashable, Comparable {
     case rest
   }
 
-  let text: String
+  package let text: String
   private let parts: [Part]
 
   private static let runtime = RuntimeEvents.names.map { TypePattern($0) }
 
-  init(_ text: String) {
+  package init(_ text: String) {
     self.text = text
     var parts: [Part] = []
     for segment in text.utf8.split(separator: UInt8(ascii: ".")) {
@@ -28,21 +28,23 @@ struct TypePattern: Sendable, Hashable, Comparable {
     self.parts = parts
   }
 
-  static func < (left: TypePattern, right: TypePattern) -> Bool {
+  package static func < (left: TypePattern, right: TypePattern) -> Bool {
     left.parts.lexicographicallyPrecedes(right.parts)
   }
 
   var hasWildcard: Bool { parts.contains { $0 == .one || $0 == .rest } }
 
   /// The names of the system events that the pattern matches.
-  var runtimeNames: [String] { TypePattern.runtime.filter(overlaps).map(\.text) }
+  package var runtimeNames: [String] { TypePattern.runtime.filter(overlaps).map(\.text) }
 
   /// Whether the pattern is specifically for system events. A pattern that begins with a wildcard
   /// is for all events.
-  var isSystem: Bool { parts.first != .one && parts.first != .rest && !runtimeNames.isEmpty }
+  package var isSystem: Bool {
+    parts.first != .one && parts.first != .rest && !runtimeNames.isEmpty
+  }
 
   /// Whether any name matches both patterns.
-  func overlaps(_ other: TypePattern) -> Bool {
+  package func overlaps(_ other: TypePattern) -> Bool {
     for (own, theirs) in zip(parts, other.parts) {
       if own == .rest || theirs == .rest { return true }
       if own != theirs, own != .one, theirs != .one { return false }
@@ -51,7 +53,7 @@ struct TypePattern: Sendable, Hashable, Comparable {
   }
 
   /// Whether this pattern matches every name that `other` matches.
-  func includes(_ other: TypePattern) -> Bool {
+  package func includes(_ other: TypePattern) -> Bool {
     for (own, theirs) in zip(parts, other.parts) {
       if own == .rest { return true }
       if theirs == .rest || own != .one && own != theirs { return false }

@@ -1,4 +1,5 @@
-import Units
+import Definitions
+package import Units
 
 /// The events that arrived while their coalescing listener had a live execution for their key.
 struct CoalescedEvents: Sendable {
@@ -104,23 +105,12 @@ extension StateMachine {
   }
 }
 
-/// A coalesced event carries the complete state, so a requeue must not apply it after a newer one. The
-/// leader looks for a newer execution that has ended, and apply for one that is live.
 extension RequeueSource {
   /// The hash of the job and the deduplication key, if the source is a coalescing listener's execution.
-  var coalescingKey: Hash128? {
+  package var coalescingKey: Hash128? {
     guard cause?.event ?? .none != .none, dedupKey.utf8.starts(with: CoalescedEvents.keyPrefix.utf8)
     else { return nil }
     return Hash128(of: Bytes(dedupKey.utf8), seed: job.rawValue)
-  }
-
-  /// Reads the index entry of the newest execution that has handled a later event for the same key.
-  var successorRead: StoreRead? {
-    guard let key = coalescingKey else { return nil }
-    let later = Keys.Range(
-      lower: ExecutionIndex.key(label: key.low, RecordID(execution.rawValue + 1)),
-      upper: ExecutionIndex.key(label: key.low, RecordID(.max)))
-    return .scan(later, reversed: true, limit: 1, bytes: 1 << 10)
   }
 }
 

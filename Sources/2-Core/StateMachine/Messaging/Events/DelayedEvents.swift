@@ -1,8 +1,8 @@
-import Units
+package import Units
 
 /// The events that are waiting for their publication time. Apply cannot read the store, so they are
 /// kept in memory in full.
-struct DelayedEvents: Sendable {
+package struct DelayedEvents: Sendable {
   static let maxCount = 100_000
   static let maxBytes = 64 << 20
   static let maxDelay = TimeSpan.hours(24 * 366)
@@ -12,10 +12,10 @@ struct DelayedEvents: Sendable {
   private var timers = TimerHeap()
   private(set) var bytes = 0
 
-  var count: Int { events.count }
+  package var count: Int { events.count }
   var soonest: Instant? { timers.soonest }
 
-  subscript(id: RecordID) -> EventRecord? { events[id] }
+  package subscript(id: RecordID) -> EventRecord? { events[id] }
 
   /// Returns the next event that is due, ordered by time and then by arrival.
   func first(dueAt time: Instant) -> EventRecord? {

@@ -1,3 +1,4 @@
+import Definitions
 public import Messages
 public import Units
 
@@ -31,7 +32,7 @@ public struct EventRecord: Hashable, Sendable {
   var publishingEntry = LogIndex.zero
   /// Set for the completion event of a root execution, whose `FinishedExecution` refers to the
   /// event instead of a `TraceRecord`. Such an event is stored without a root.
-  var isNamedByRoot = false
+  package var isNamedByRoot = false
   /// Whether `headers` came from the request to a hook, so that filters ignore the case of their
   /// names. Such an event has no chain and no delay, and is marked by storing its empty chain.
   var hasHTTPHeaders = false
@@ -39,15 +40,17 @@ public struct EventRecord: Hashable, Sendable {
   public init() {}
 
   /// Whether this is the call with which GitHub tests a new webhook.
-  var isPing: Bool { hasHTTPHeaders && headers.contains(Label(HookHeaders.gitHubEvent, "ping")) }
+  package var isPing: Bool {
+    hasHTTPHeaders && headers.contains(Label(HookHeaders.gitHubEvent, "ping"))
+  }
 
-  var hasTraceRecord: Bool { root != id && !isNamedByRoot }
+  package var hasTraceRecord: Bool { root != id && !isNamedByRoot }
 
   /// The entry that assigned the event's offset. A delayed event's id comes from an earlier entry.
-  var entry: LogIndex { notBefore == nil ? id.index : publishingEntry }
+  package var entry: LogIndex { notBefore == nil ? id.index : publishingEntry }
 
   /// The key of the record that maps a delayed event's id to its offset.
-  var offsetKey: Bytes? { notBefore == nil ? nil : Keys.key(.eventOffset, id) }
+  package var offsetKey: Bytes? { notBefore == nil ? nil : Keys.key(.eventOffset, id) }
 
   /// The approximate size in memory. Limits in apply depend on this value, so the formula must
   /// never change.
@@ -125,4 +128,9 @@ public struct EventRecord: Hashable, Sendable {
     }
     if record.isDamaged { return nil }
   }
+}
+
+extension EventRecord {
+  /// Whether this is a system event, which Carillon itself publishes.
+  public var isSystem: Bool { source == StateMachine.systemSource }
 }

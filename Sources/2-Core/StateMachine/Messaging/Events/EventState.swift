@@ -1,28 +1,29 @@
+package import Definitions
 import Units
 
 /// The offsets of the event log, and the listeners.
-struct EventState: Sendable {
+package struct EventState: Sendable {
   /// The offset that the next event gets.
-  var next: UInt64 = 1
+  package var next: UInt64 = 1
   /// The lowest offset that may be stored.
-  var first: UInt64 = 1
+  package var first: UInt64 = 1
   /// Offsets that were never used, in ascending order. Each recovery or restore leaves one gap
   /// (`StateMachine.continueLog`). Gaps below `first` are removed.
-  private(set) var gaps: [ClosedRange<UInt64>] = []
+  package private(set) var gaps: [ClosedRange<UInt64>] = []
   /// The number of offsets in gaps, including gaps that have been removed.
   private(set) var skipped: UInt64 = 0
   /// Listeners by their exact event name, each list in the order of registration.
   private var exact: [String: [Listener]] = [:]
   /// Listeners with `*` in their pattern.
   private var patterns = PatternIndex<Listener>()
-  private(set) var allListeners: [Listener] = []
+  package private(set) var allListeners: [Listener] = []
   /// Whether a listener's job has changed since the last `rebuild`.
   var isStale = false
 
   init() {}
 
   /// The number of events ever published.
-  var published: UInt64 { next - 1 - skipped }
+  package var published: UInt64 { next - 1 - skipped }
 
   /// The number of events published from `first` on. Retention by event type may have removed some
   /// of them.

@@ -1,14 +1,14 @@
-import Units
+package import Units
 
 /// Writes small JSON objects, with their members in the order of the calls. These objects are the
 /// payloads of system events and of the executions that listeners start.
-struct JSONText {
+package struct JSONText {
   /// Most objects fit into this capacity, so the buffer rarely has to grow.
   private var bytes = ByteArena(capacity: 224)
 
-  init() { bytes.append(UInt8(ascii: "{")) }
+  package init() { bytes.append(UInt8(ascii: "{")) }
 
-  mutating func member(_ name: String, _ value: String) {
+  package mutating func member(_ name: String, _ value: String) {
     self.name(name)
     JSONText.quote(value, into: &bytes)
   }
@@ -40,7 +40,7 @@ struct JSONText {
   }
 
   /// - Parameter value: A value that is already encoded as JSON.
-  mutating func raw(_ name: String, _ value: Bytes) {
+  package mutating func raw(_ name: String, _ value: Bytes) {
     self.name(name)
     bytes.append(value)
   }
@@ -57,7 +57,7 @@ struct JSONText {
     bytes.append(UInt8(ascii: "}"))
   }
 
-  mutating func list(_ name: String, _ values: [String]) {
+  package mutating func list(_ name: String, _ values: [String]) {
     self.name(name)
     bytes.append(UInt8(ascii: "["))
     for (index, value) in values.enumerated() {
@@ -68,7 +68,7 @@ struct JSONText {
   }
 
   /// Closes the object and returns it.
-  consuming func closed() -> Bytes { close() }
+  package consuming func closed() -> Bytes { close() }
 
   /// Closes the object and returns it. Unlike `closed`, this never copies the writer.
   mutating func close() -> Bytes {

@@ -1,3 +1,4 @@
+import Definitions
 import Units
 
 /// Counts the executions that each chain of causes has led to, for as long as one of them is live.

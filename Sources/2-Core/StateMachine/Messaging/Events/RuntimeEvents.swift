@@ -1,6 +1,8 @@
+import Definitions
+
 /// The names of the system events. They are used to keep the events of clients and handlers from
 /// passing for system events.
-enum RuntimeEvents {
+package enum RuntimeEvents {
   /// Maps the first part of a system event's name to the possible last parts.
   private static let endings: [String: [String]] = [
     "cluster": ["recovered", "released", "restored"],
@@ -29,8 +31,10 @@ enum RuntimeEvents {
   ]
 
   /// The names of all system events, sorted.
-  static let names: [String] = endings.flatMap { first, last in last.map { "\(first).\($0)" } }
-    .sorted()
+  package static let names: [String] = endings.flatMap { first, last in
+    last.map { "\(first).\($0)" }
+  }
+  .sorted()
 
   static func contains(_ name: String) -> Bool {
     guard let dot = name.utf8.firstIndex(of: UInt8(ascii: ".")) else { return false }

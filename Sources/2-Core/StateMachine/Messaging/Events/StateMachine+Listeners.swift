@@ -1,5 +1,6 @@
+package import Definitions
 import Messages
-import Units
+package import Units
 
 extension StateMachine {
   /// Starts a listener's handler for a matching event. Uses at most one record id.
@@ -121,10 +122,55 @@ extension StateMachine {
     var stop = EventRecord(new, origin, id: entry.nextID(), at: time)
     appendWithoutListeners(&stop, &output)
   }
+
+  /// The listeners that jobs in service define themselves. Each replaces the one that a manifest has for
+  /// the same job, which is needed if the job is older than machine version 12 or has lost its `event`.
+  var listenersOfJobs: [Listener] { jobs.order.compactMap(ownListener) }
+
+  package func listener(ofJob id: RecordID) -> Listener? {
+    jobs.slot(of: id).flatMap(ownListener)
+      ?? modules.modules.lazy.filter(\.isEnabled).flatMap(\.listeners).first { $0.job == id }
+  }
+
+  private func ownListener(of slot: Int32) -> Listener? {
+    guard var listener = jobs[version: jobs[job: slot].current].definition.policy.listener?.value,
+      jobs[job: slot].deletion == .none
+    else { return nil }
+    listener.job = jobs[job: slot].id
+    return listener
+  }
+
+  /// Makes a change to a listener's job take effect when the command ends. A listener that began
+  /// earlier could start more executions than the command has reserved record ids for.
+  mutating func noteListener(of slot: Int32) {
+    if jobs[version: jobs[job: slot].current].definition.policy.listener != nil {
+      events.isStale = true
+    }
+  }
+
+  mutating func rebuildListeners() { events.rebuild(from: modules.modules, and: listenersOfJobs) }
 }
 
 extension EventRecord {
   /// The deduplication key of a coalescing listener's execution. All events without a key share one
   /// deduplication key.
   fileprivate var dedupKey: String { CoalescedEvents.keyPrefix + key }
+
+  /// Whether this is a system event about a host, an item or a command step of a run.
+  fileprivate var isAboutPart: Bool {
+    isSystem && name.utf8.starts(with: "execution.".utf8)
+      && (try? JSON(parsing: payload))?["part"] != nil
+  }
+}
+
+extension Listener {
+  package func matches(_ event: EventRecord, work: inout Int) -> Bool {
+    EventPattern.matches(pattern, event.name) && passesFilter(event, work: &work)
+  }
+
+  func passesFilter(_ event: EventRecord, work: inout Int) -> Bool {
+    if event.isPing, options.matcher?.asksForPings != true { return false }
+    if !options.includesParts, event.isAboutPart { return false }
+    return options.matcher?.matches(event, work: &work) ?? true
+  }
 }

@@ -1,3 +1,4 @@
+package import Definitions
 import Messages
 import Units
 
@@ -16,7 +17,7 @@ extension StateMachine {
   }
 
   /// The source of system events. Other publishers may not use it.
-  static let systemSource = "carillon"
+  package static let systemSource = "carillon"
 
   // MARK: Checks
 
@@ -213,7 +214,7 @@ extension StateMachine {
 
 extension ExecutionState {
   /// The name of the event that announces this state.
-  var eventName: String {
+  package var eventName: String {
     switch self {
     case .pending: "execution.pending"
     case .running: "execution.running"

@@ -1,18 +1,7 @@
+public import Definitions
 import Messages
-import Units
 
-/// The fields that an event filter can use.
-enum EventFields {
-  static let all: [Filter.Field] = [
-    "name", "source", "key", .init("system", .flag), .init("time", .time), "headers.", "labels.",
-    .init("offset", .number), .init("payload", .json),
-  ]
-
-  /// Compares a name with a lower-case header name, ignoring the case of ASCII letters.
-  fileprivate static func isHeader(_ name: some Sequence<UInt8>, _ header: String) -> Bool {
-    name.elementsEqual(header.utf8) { (Names.isCapital($0) ? $0 | 0x20 : $0) == $1 }
-  }
-
+extension EventFields {
   /// - Parameter term: a term of a filter whose field list begins with `all`.
   fileprivate static func value(of term: Filter.Term, in event: EventRecord, work: inout Int)
     -> Filter.Value
@@ -38,19 +27,11 @@ enum EventFields {
 }
 
 extension Filter {
-  /// Whether the filter has the term `headers.x-github-event = ping`.
-  var asksForPings: Bool {
-    terms.contains {
-      !$0.isNegated && ($0.op == .equal || $0.op == .has) && $0.text == "ping"
-        && EventFields.isHeader($0.field.utf8, "headers.\(HookHeaders.gitHubEvent)")
-    }
-  }
-
   /// Returns whether the event matches. The payload is read at most once, and only if the result
   /// depends on it.
   ///
   /// - Parameter other: returns the value of any field that is not in `EventFields.all`.
-  func matches(
+  package func matches(
     _ event: EventRecord, work: inout Int, other: (String) -> Value? = { _ in nil }
   ) -> Bool {
     if isEmpty { return true }
@@ -86,4 +67,18 @@ extension Filter {
     }
     return work
   }
+}
+
+extension EventMatcher {
+  /// Returns whether the event matches, and adds the cost to `work`, in tenths of a microsecond.
+  public func matches(_ event: EventRecord, work: inout Int) -> Bool {
+    work += 1 + filter.names.count * (1 + event.name.utf8.count / 16)
+    guard filter.source.isEmpty || filter.source.utf8.elementsEqual(event.source.utf8),
+      filter.key.isEmpty || filter.key.utf8.elementsEqual(event.key.utf8),
+      covers(name: event.name, isSystem: event.isSystem)
+    else { return false }
+    return predicate.matches(event, work: &work)
+  }
+
+  func maxPredicateWork(for event: EventRecord) -> Int { predicate.maxWork(for: event) }
 }

@@ -1,10 +1,11 @@
+import Definitions
 import Messages
 import Units
 
 /// A change to the access table, made on a copy. It takes effect entirely or not at all, so that
 /// `commit` alone can check that an admin remains.
-struct AccessChange {
-  private(set) var table: AccessTable
+package struct AccessChange {
+  package private(set) var table: AccessTable
   fileprivate var writes: [Change] = []
 
   init(_ table: AccessTable) { self.table = table }

@@ -1,26 +1,26 @@
+public import Definitions
 public import Messages
 public import Units
 
 /// The state of access control: whether it is on, which credentials authenticate which principals,
 /// and what each principal may do.
 public struct AccessTable: Sendable {
-
   public internal(set) var isOn = false
   /// When the leader enabled access control by itself, or the epoch if it never has.
   public internal(set) var closed = Instant.epoch
   /// Increases with each change, so that a node can detect changes with a single comparison.
   public internal(set) var revision: UInt64 = 0
   /// `tokens` and `bindings` are both sorted by id.
-  private(set) var tokens: [TokenRecord] = []
-  private(set) var bindings: [BindingRecord] = []
+  package private(set) var tokens: [TokenRecord] = []
+  package private(set) var bindings: [BindingRecord] = []
   /// The number of sign-ins in `tokens`, and a lower bound on their expiry times.
   private(set) var signIns = 0
   private(set) var firstSignInEnd = Instant.distantFuture
-  var issuers = ResourceTable<IssuerRecord>()
+  package var issuers = ResourceTable<IssuerRecord>()
   /// The users of issuers, in the order of their last sign-in.
-  var identities = ResourceTable<IdentityRecord>()
-  var revocations = ResourceTable<RevocationRecord>()
-  var teams = TeamTable()
+  package var identities = ResourceTable<IdentityRecord>()
+  package var revocations = ResourceTable<RevocationRecord>()
+  package var teams = TeamTable()
   /// For each module, the number of bindings that let somebody with a narrowed role change its code.
   private var delegations: [String: Int] = [:]
   private var tokenIDs: [Credential: RecordID] = [:]
@@ -68,7 +68,7 @@ public struct AccessTable: Sendable {
   var hasDelegations: Bool { !delegations.isEmpty }
 
   /// Whether a module has operators or syncers of its own.
-  func isDelegated(_ module: String) -> Bool { delegations[module] != nil }
+  package func isDelegated(_ module: String) -> Bool { delegations[module] != nil }
 
   private mutating func countDelegations(of id: RecordID, _ change: Int) {
     let index = bindings.lowerBound(where: { $0.id < id })
@@ -97,7 +97,9 @@ public struct AccessTable: Sendable {
     return "group:\(issuers.all[0].name)/\(String(decoding: name, as: UTF8.self))"
   }
 
-  func bindings(of principal: String) -> [BindingRecord] { accounts[principal]?.bindings ?? [] }
+  package func bindings(of principal: String) -> [BindingRecord] {
+    accounts[principal]?.bindings ?? []
+  }
 
   public func describeBindings(of principal: String) -> [Binding] {
     effectiveBindings(of: principal).map(\.message)
@@ -137,7 +139,7 @@ public struct AccessTable: Sendable {
   /// The issuers, oldest first.
   public var trustedIssuers: [Issuer] { issuers.all.map(\.definition) }
 
-  func identity(of principal: String) -> IdentityRecord? {
+  package func identity(of principal: String) -> IdentityRecord? {
     identities.index(named: principal).map { identities[$0] }
   }
 
@@ -248,4 +250,39 @@ public struct AccessTable: Sendable {
     closed = record.isAtEnd ? .epoch : record.time()
     return !record.isDamaged
   }
+}
+
+extension AccessTable {
+  /// Whether the principal has the form of a user, and its issuer exists.
+  func isUser(_ principal: String) -> Bool {
+    ExternalPrincipal(principal)?.kind == .user && issuerURL(of: principal) != nil
+  }
+
+  /// The keys of the result are in lower case, and each lists at most ten people.
+  package func people(withAddresses addresses: [String]) -> [String: [String]] {
+    let lengths = Set(addresses.map(\.utf8.count)).subtracting([0])
+    var found: [String: [String]] = [:]
+    for address in addresses { found[address.lowercased()] = [] }
+    for user in identities.all where lengths.contains(user.displayName.utf8.count) {
+      let key = user.displayName.lowercased()
+      guard let known = found[key], known.count < 10 else { continue }
+      if !known.contains(where: { isSamePerson($0, user.name) }) { found[key]?.append(user.name) }
+    }
+    return found
+  }
+
+  /// Users may be able to choose their names, so a name stands alone only if it is a plain address that
+  /// nobody else has. The result must not be stored.
+  public func shownNames(of principals: [String]) -> [String] {
+    let names = principals.map(displayName)
+    guard names.contains(where: { !$0.isEmpty }) else { return principals }
+    let holders = people(withAddresses: names)
+    return zip(principals, names).map { principal, name in
+      if name.isEmpty { return principal }
+      let isAddress = name.contains("@") && name.utf8.allSatisfy { (0x21...0x7E).contains($0) }
+      return isAddress && holders[name.lowercased()]?.count == 1 ? name : "\(name) (\(principal))"
+    }
+  }
+
+  public func shownName(of principal: String) -> String { shownNames(of: [principal])[0] }
 }

@@ -1,5 +1,6 @@
-import Messages
-import Units
+package import Definitions
+package import Messages
+package import Units
 
 /// The limits on a principal's use of each node. Zero means no limit.
 public struct QuotaLimits: Hashable, Sendable {
@@ -20,10 +21,10 @@ public struct QuotaLimits: Hashable, Sendable {
 }
 
 /// A stored binding, which gives a role to a principal.
-struct BindingRecord: Hashable, Sendable {
-  var id = RecordID.none
-  var principal: String
-  var grant: AccessGrant
+package struct BindingRecord: Hashable, Sendable {
+  package var id = RecordID.none
+  package var principal: String
+  package var grant: AccessGrant
   var quota = QuotaLimits()
   var number: UInt64 = 1
   var created = Instant.epoch
@@ -32,7 +33,7 @@ struct BindingRecord: Hashable, Sendable {
 
   var makesAdmin: Bool { grant.role == .admin && !grant.isNarrowed }
 
-  var message: Binding {
+  package var message: Binding {
     var binding = Binding(name: grant.binding, id: id.text, version: number, principal: principal)
     binding.role = grant.role
     binding.modules = grant.modules

@@ -1,8 +1,9 @@
+import Definitions
 import Messages
 
 /// The records that a command touches, both as they are before it and as they would be after it.
 /// Permission is checked for each record, and the audit event names them.
-struct CommandScope {
+package struct CommandScope {
   struct Item {
     var kind: Refusal.ResourceKind
     /// The name as given in the request.

@@ -1,3 +1,4 @@
+import Definitions
 public import Units
 
 /// Signs in the user in the command's header, whose token the leader has verified. The command never

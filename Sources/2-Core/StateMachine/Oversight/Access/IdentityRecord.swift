@@ -1,29 +1,30 @@
-import Units
+package import Definitions
+package import Units
 
 /// A user's details, as the issuer sent them at the last sign-in. The record outlives the sign-in, so
 /// that an operation which the user has started keeps its rights.
-struct IdentityRecord: StoredResource {
-  static let keyKind = Keys.Kind.identity
-  static let kind = Refusal.ResourceKind.principal
+package struct IdentityRecord: StoredResource {
+  package static let keyKind = Keys.Kind.identity
+  package static let kind = Refusal.ResourceKind.principal
 
-  var id: RecordID
+  package var id: RecordID
   /// The user's principal.
-  var name: String
-  var displayName: String
+  package var name: String
+  package var displayName: String
   /// The principals of the user's groups that had a binding, sorted by their bytes.
-  var groups: [String]
-  var signInTime: Instant
+  package var groups: [String]
+  package var signInTime: Instant
   /// The `iat` of the newest ID token. Some providers set it back by minutes, so it can be compared
   /// only with that of other tokens.
   var tokenTime: Instant?
   /// By how much the provider set back the last token that the leader fetched itself.
   var backdating = TimeSpan.zero
 
-  var version: UInt64 { 1 }
+  package var version: UInt64 { 1 }
 }
 
 extension IdentityRecord {
-  func encoded() -> Bytes {
+  package func encoded() -> Bytes {
     var record = RecordWriter()
     record.byte(1)
     record.text(name)
@@ -37,7 +38,7 @@ extension IdentityRecord {
     return record.bytes
   }
 
-  init?(_ id: RecordID, _ bytes: Bytes) {
+  package init?(_ id: RecordID, _ bytes: Bytes) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }
     self.init(

@@ -1,20 +1,21 @@
-import Messages
-import Units
+package import Definitions
+package import Messages
+package import Units
 
 /// A stored OpenID Connect provider.
-struct IssuerRecord: StoredResource {
-  static let keyKind = Keys.Kind.issuer
-  static let kind = Refusal.ResourceKind.issuer
+package struct IssuerRecord: StoredResource {
+  package static let keyKind = Keys.Kind.issuer
+  package static let kind = Refusal.ResourceKind.issuer
   static let maxCount = 64
   static let maxNameBytes = 32
   /// The maximum number of bound claims, and of scopes.
   private static let maxItems = 16
 
-  var id: RecordID
-  var definition: Issuer
+  package var id: RecordID
+  package var definition: Issuer
 
-  var name: String { definition.name }
-  var version: UInt64 { definition.version }
+  package var name: String { definition.name }
+  package var version: UInt64 { definition.version }
 
   var signInLifetime: TimeSpan {
     if let lifetime = definition.signInLifetime, lifetime > .zero { return lifetime }
@@ -67,7 +68,7 @@ struct IssuerRecord: StoredResource {
 }
 
 extension IssuerRecord {
-  func encoded() -> Bytes {
+  package func encoded() -> Bytes {
     let issuer = definition
     var record = RecordWriter()
     record.byte(1)
@@ -88,7 +89,7 @@ extension IssuerRecord {
     return record.bytes
   }
 
-  init?(_ id: RecordID, _ bytes: Bytes) {
+  package init?(_ id: RecordID, _ bytes: Bytes) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }
     var issuer = Issuer(id: id.text)

@@ -1,13 +1,14 @@
+package import Definitions
 import Messages
-import Units
+package import Units
 
 /// The access target of each job. Queries take the directory to other threads. Unlike `JobTable`,
 /// it changes only when a definition does, so sharing it rarely causes a copy.
-struct JobDirectory: Sendable {
+package struct JobDirectory: Sendable {
   private var targets: [RecordID: AccessTarget] = [:]
   private var ids: [String: RecordID] = [:]
   private var withNotSelfRule: Set<RecordID> = []
-  var renamed = RenamedJobs()
+  package var renamed = RenamedJobs()
 
   /// Whether any job bars its requesters from approving.
   var hasNotSelfRule: Bool { !withNotSelfRule.isEmpty }
@@ -33,7 +34,7 @@ struct JobDirectory: Sendable {
   }
 
   /// Records left over from a deleted job belong to the cluster.
-  func target(of job: RecordID) -> AccessTarget { targets[job] ?? .cluster }
+  package func target(of job: RecordID) -> AccessTarget { targets[job] ?? .cluster }
 
   /// Returns the target of the job that a record names. A job that got the name after the record was
   /// created is a different job, so it does not count.
@@ -57,6 +58,8 @@ struct JobDirectory: Sendable {
     default: nil
     }
   }
+
+  package init() {}
 }
 
 extension JobDefinition {

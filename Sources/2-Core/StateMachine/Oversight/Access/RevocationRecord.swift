@@ -1,12 +1,13 @@
-import Units
+package import Definitions
+package import Units
 
 /// Rejects credentials that the cluster does not store and therefore cannot delete: a user's ID tokens,
 /// and the code of a browser login.
-struct RevocationRecord: StoredResource {
-  static let keyKind = Keys.Kind.revocation
-  static let kind = Refusal.ResourceKind.principal
+package struct RevocationRecord: StoredResource {
+  package static let keyKind = Keys.Kind.revocation
+  package static let kind = Refusal.ResourceKind.principal
 
-  enum State: UInt8 {
+  package enum State: UInt8 {
     case locked = 1
     case revoked = 2
     /// The principal was unlocked, has signed in again, or has only lost a group.
@@ -14,20 +15,20 @@ struct RevocationRecord: StoredResource {
     case usedLogin = 4
   }
 
-  var id: RecordID
+  package var id: RecordID
   /// A principal, or the hash of a browser login's token.
-  var name: String
-  var state: State
+  package var name: String
+  package var state: State
   /// ID tokens that were issued up to this time are rejected in every state.
   var time: Instant
   /// The URL of the user's issuer, so that the record also covers an issuer that replaces it.
   var url = ""
 
-  var version: UInt64 { 1 }
+  package var version: UInt64 { 1 }
 }
 
 extension RevocationRecord {
-  func encoded() -> Bytes {
+  package func encoded() -> Bytes {
     var record = RecordWriter()
     record.byte(1)
     record.byte(state.rawValue)
@@ -37,7 +38,7 @@ extension RevocationRecord {
     return record.bytes
   }
 
-  init?(_ id: RecordID, _ bytes: Bytes) {
+  package init?(_ id: RecordID, _ bytes: Bytes) {
     var record = RecordReader(bytes)
     guard record.byte() == 1, let state = State(rawValue: record.byte()) else { return nil }
     self.init(id: id, name: record.text(), state: state, time: record.time())

@@ -1,12 +1,13 @@
+package import Definitions
 import Messages
-import Units
+package import Units
 
 /// Decides what a person may cause by starting a job (decision 0071). A role for a flow is enough to run
 /// its steps with the values that it declares. Any other choice needs a role for the steps' jobs too.
 extension StateMachine {
   /// Returns the jobs that a person must be able to operate, in addition to the started job.
   /// - Parameter payload: nil if the person chooses more than a payload, or if it is not known yet.
-  func jobsCaused(byStarting flow: JobDefinition, with payload: Bytes?) -> [String] {
+  package func jobsCaused(byStarting flow: JobDefinition, with payload: Bytes?) -> [String] {
     let names = jobsOfSteps(flow.steps)
     guard version.follows(settled: .rightsFollowWork), !names.isEmpty, let payload else {
       return names

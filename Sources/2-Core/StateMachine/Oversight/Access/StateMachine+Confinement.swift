@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -124,11 +125,11 @@ extension ModuleState {
   }
 }
 
-extension ModuleState.Handler {
+extension Manifest.Handler {
   /// The job as a listener, if it has an `event`.
-  fileprivate var subscription: ModuleState.Subscription? {
+  fileprivate var subscription: Manifest.Subscription? {
     guard let listener = definition.policy.listener?.value else { return nil }
-    var subscription = ModuleState.Subscription(pattern: listener.pattern, definition: definition)
+    var subscription = Manifest.Subscription(pattern: listener.pattern, definition: definition)
     subscription.options = listener.options
     return subscription
   }

@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -25,7 +26,7 @@ extension StateMachine {
       ("ticket", isPool && machine.ticket),
       ("host", machine.kind != .worker && !machine.host.isEmpty),
       ("labels", isNode && !machine.labels.isEmpty),
-      ("labels.host", isPool && !machine.labels.value(of: SessionState.hostKey).isEmpty),
+      ("labels.host", isPool && !machine.labels.value(of: LabelSelector.hostKey).isEmpty),
       ("replaces_live_member", !isNode && machine.replacesLiveMember),
     ] where hasNoEffect {
       throw .exclusive("token.machine.\(field)", other: "token.machine.kind")

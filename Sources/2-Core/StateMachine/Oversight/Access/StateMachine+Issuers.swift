@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -85,27 +86,5 @@ extension StateMachine {
     where ExternalPrincipal(access.identities[index].name)?.issuer == issuer.name {
       access.identities.remove(at: index, &output)
     }
-  }
-
-  // MARK: Queries
-
-  func getIssuer(_ request: GetIssuerRequest) -> QueryStep {
-    do {
-      let index = try access.issuers.find(request.issuer, field: "issuer")
-      return .answer(access.issuers[index].definition.encoded())
-    } catch {
-      return .refused(error)
-    }
-  }
-
-  func listIssuers(_ request: ListIssuersRequest) throws(Failure) -> QueryStep {
-    let page = try Page(
-      of: "issuers", request.pageSize, request.pageToken, request.filter, request.orderBy,
-      fields: ["name", "labels."])
-    let selected = page.select(
-      access.issuers.all, key: { $0.id.rawValue }, { $0.definition },
-      { $1 == "name" ? .text($0.name) : label($1, $0.definition.labels) })
-    return .answer(
-      ListIssuersResponse(issuers: selected.messages, nextPageToken: selected.token).encoded())
   }
 }

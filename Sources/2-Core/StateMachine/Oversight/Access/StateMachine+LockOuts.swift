@@ -1,3 +1,4 @@
+public import Definitions
 import Messages
 public import Units
 
@@ -6,7 +7,7 @@ extension AccessTable {
     revocations.index(named: name).map { revocations[$0] }
   }
 
-  func isLocked(_ principal: String) -> Bool { revocation(of: principal)?.state == .locked }
+  package func isLocked(_ principal: String) -> Bool { revocation(of: principal)?.state == .locked }
 
   /// Returns when a principal was locked, or when it was revoked if it still has no role.
   public func lockOutTime(of principal: String) -> Instant? {
@@ -46,7 +47,7 @@ extension AccessTable {
   }
 
   /// Returns the principal, and the same user's principals at the provider's other or former issuers.
-  func aliases(of principal: String) -> [String] {
+  package func aliases(of principal: String) -> [String] {
     guard let user = ExternalPrincipal(principal) else { return [principal] }
     let (all, url) = (issuers.all.map { "user:\($0.name)/\(user.name)" }, issuerURL(of: principal))
     let current = [principal] + all.filter { $0 != principal && issuerURL(of: $0) == url }
@@ -83,15 +84,11 @@ extension StateMachine {
       let cutoff = access.tokenTime(of: name, at: request.locked ? time : time - .seconds(1))
       setRevocation(of: name, request.locked ? .locked : .readmitted, cutoff, &output)
     }
-    return answer(output) {
-      var person = access.person(who)
-      if request.locked { person.leftBehind = leftBehind(by: access.aliases(of: who)) }
-      return person.encoded()
-    }
+    return answer(.lockOut(principal: who, isLocked: request.locked), &output)
   }
 
   /// Describes the first of the schedules and tokens that keep working without the person.
-  private func leftBehind(by names: [String]) -> [String] {
+  package func leftBehind(by names: [String]) -> [String] {
     let own = schedules.schedules.indices.filter {
       schedules[$0].isActive && schedules[$0].next != .distantFuture
         && schedules[$0].authors?.value.names.contains(where: names.contains) == true

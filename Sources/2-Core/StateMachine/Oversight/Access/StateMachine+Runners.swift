@@ -1,3 +1,4 @@
+public import Definitions
 import Messages
 import Units
 

@@ -1,5 +1,6 @@
+package import Definitions
 import Messages
-import Units
+package import Units
 
 /// Finds the records that a command touches. An unknown name gets the cluster as its target, which
 /// no narrowed binding covers.
@@ -291,7 +292,8 @@ extension StateMachine {
       let target = ConfirmTimeCommand(command.item.body)?.time ?? .epoch
       return .cluster(target == .epoch ? "" : "from=\(time) to=\(target)")
     case .disableAccess, .setZones, .release, .check, .fire, .setNextDue, .planWindow, .grant,
-      .recordVerdicts, .recordRejection, .returnLeases, .timeoutAttempts, .retain, .clean, .tick,
+      .recordVerdicts, .recordHealth, .recordRejection, .returnLeases, .timeoutAttempts, .retain,
+      .clean, .tick,
       .sessionLost, .endSilence, .setMember, .recover, .raiseVersion, .convert, .recordAudit,
       .maskAudit, .archiveLogs, .operationStep, .deliver, .countBacklog:
       return .cluster()
@@ -301,7 +303,7 @@ extension StateMachine {
 
   // MARK: Jobs
 
-  func target(ofJob text: String) -> AccessTarget {
+  package func target(ofJob text: String) -> AccessTarget {
     jobs.slot(nameOrID: text).map { jobs.directory.target(of: jobs[job: $0].id) } ?? .cluster
   }
 
@@ -385,7 +387,7 @@ extension StateMachine {
 
   // MARK: Other records
 
-  func job(ofLive execution: RecordID) -> RecordID? {
+  package func job(ofLive execution: RecordID) -> RecordID? {
     executions.slot(of: execution).map { jobs[job: executions[$0].job].id }
   }
 

@@ -1,3 +1,4 @@
+package import Definitions
 import Messages
 public import Units
 
@@ -56,7 +57,7 @@ extension StateMachine {
   }
 
   /// Checks a report's follow-ups. A worker may start the jobs that it may serve or operate.
-  func checkJobs(of followUps: [FollowUp], _ command: Invocation) throws(Refusal) {
+  package func checkJobs(of followUps: [FollowUp], _ command: Invocation) throws(Refusal) {
     let rights = access.rights(of: command.principal)
     guard !rights.hasEverywhere(.worker) else { return }
     func check(job name: String, in queue: String = "") throws(Refusal) {

@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 public import Units
 
@@ -31,7 +32,7 @@ public struct RenewTokenCommand: Hashable, Sendable {
 extension AccessTable {
   /// Whether use by a connected worker extends the token. A principal with any other role is excluded,
   /// because opening a session must not make an operator's or an admin's token permanent.
-  func isRenewable(_ token: TokenRecord, at time: Instant) -> Bool {
+  package func isRenewable(_ token: TokenRecord, at time: Instant) -> Bool {
     guard token.secretHash != nil, token.signIn == nil, !token.hasFixedExpiry, time < token.end,
       !isUser(token.principal)
     else { return false }

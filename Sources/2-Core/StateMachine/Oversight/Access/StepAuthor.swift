@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -48,7 +49,7 @@ extension StateMachine {
       StepAuthor(principal: principal, rights: rights, jobs: used.map { jobs[job: $0].id }))
   }
 
-  func permitsStep(_ job: Int32, of flow: Int32) -> Bool {
+  package func permitsStep(_ job: Int32, of flow: Int32) -> Bool {
     if hasTeams, case let module = module(ofJob: flow), !isClustersOwn(module) {
       guard permits(JobEffect(.job, jobs[job: job].name), in: module) else { return false }
       if access.teams.owner(of: module) != nil { return true }

@@ -1,4 +1,5 @@
-import Messages
+import Definitions
+package import Messages
 public import Units
 
 /// A credential that a caller presents to authenticate as a principal.
@@ -26,20 +27,20 @@ public enum Ticket: Hashable, Sendable {
 }
 
 /// A stored credential of a principal.
-struct TokenRecord: Hashable, Sendable {
-  var id = RecordID.none
-  var principal: String
+package struct TokenRecord: Hashable, Sendable {
+  package var id = RecordID.none
+  package var principal: String
   var credential: Credential
   /// When the token was created or last rotated.
   var issued: Instant
-  var end: Instant
+  package var end: Instant
   /// The hash before the last rotation, which stays valid until `previousEnd`. For a sign-in, the
   /// hash of the ticket that it was created with.
   var previous: ContentHash?
   var previousEnd = Instant.epoch
   var creator = ""
   /// Set if `SignIn` or `ExchangeToken` created the token.
-  var signIn: SignIn?
+  package var signIn: SignIn?
   /// If true, use by a connected worker does not extend `end`.
   var hasFixedExpiry = false
   /// When `end` was last extended; nil if that has not happened since `issued`.
@@ -49,9 +50,9 @@ struct TokenRecord: Hashable, Sendable {
   var usedTicket: ContentHash?
 
   var validSince: Instant { renewed ?? issued }
-  var lifetime: TimeSpan { end - validSince }
+  package var lifetime: TimeSpan { end - validSince }
 
-  struct SignIn: Hashable, Sendable {
+  package struct SignIn: Hashable, Sendable {
     /// The token, certificate or issuer whose end also ends this sign-in. It is never another
     /// sign-in.
     var parent: RecordID
@@ -75,7 +76,7 @@ struct TokenRecord: Hashable, Sendable {
     return shown != credential ? .used : signIn.isTicket ? .unused : nil
   }
 
-  var message: Token {
+  package var message: Token {
     var token = Token(id: id.text, principal: principal)
     if case .certificate(let subject) = credential { token.subject = subject }
     token.expireTime = end == .distantFuture ? nil : end

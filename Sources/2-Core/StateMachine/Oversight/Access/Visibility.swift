@@ -1,5 +1,6 @@
+import Definitions
 public import Messages
-import Units
+package import Units
 
 /// Decides which records a principal may see. A hidden record is treated as if it did not exist.
 ///
@@ -11,13 +12,13 @@ public struct Visibility: Sendable {
   private let role: Access.Role
   fileprivate var teams = TeamTable()
   private var showsRunnableJobs = false
-  let renamed: RenamedJobs
+  package let renamed: RenamedJobs
   /// Whether any records are hidden from the principal.
   public let isLimited: Bool
   /// Whether the principal may see session ids and fencing tokens.
   public let showsSessions: Bool
 
-  static let all = Visibility(.all, JobDirectory())
+  package static let all = Visibility(.all, JobDirectory())
 
   /// - Parameter role: With a role above viewer, only the records that the principal may change are
   ///   shown.
@@ -32,7 +33,7 @@ public struct Visibility: Sendable {
 
   /// Returns a visibility that also shows the jobs that the principal may only run, or nil if there
   /// are none. `RunnerView` removes what a runner must not see of them.
-  var includingRunnableJobs: Visibility? {
+  package var includingRunnableJobs: Visibility? {
     guard isLimited, rights.isRunner else { return nil }
     var wider = self
     wider.showsRunnableJobs = true
@@ -45,19 +46,19 @@ public struct Visibility: Sendable {
   }
 
   /// Schedules, executions and logs are visible if their job is.
-  func shows(job: RecordID) -> Bool { shows(jobs.target(of: job)) }
-  func shows(jobNamed name: String, in record: RecordID) -> Bool {
+  package func shows(job: RecordID) -> Bool { shows(jobs.target(of: job)) }
+  package func shows(jobNamed name: String, in record: RecordID) -> Bool {
     shows(jobs.target(named: name, in: record))
   }
-  func shows(module: String) -> Bool { shows(AccessTarget(module: module)) }
+  package func shows(module: String) -> Bool { shows(AccessTarget(module: module)) }
   public func shows(queue: String) -> Bool { shows(AccessTarget(queue: queue)) }
   /// The visibility of consumers and event types depends on their names.
-  func shows(name: String) -> Bool { shows(AccessTarget(name: name)) }
+  package func shows(name: String) -> Bool { shows(AccessTarget(name: name)) }
 
-  func shows(team: String) -> Bool { shows(AccessTarget(team: team)) }
+  package func shows(team: String) -> Bool { shows(AccessTarget(team: team)) }
 
   /// Whether a host, a worker or a pool of these teams is visible. Everybody sees those of no team.
-  func shows(ownedBy owners: [String]) -> Bool {
+  package func shows(ownedBy owners: [String]) -> Bool {
     !isLimited || owners.isEmpty
       || rights.grants.contains { $0.role.covers(role) && owners.contains(where: $0.names(team:)) }
   }
@@ -71,13 +72,6 @@ public struct Visibility: Sendable {
     var event = event
     event.payload = Visibility.payload(ofWorker: event.key)
     return event
-  }
-
-  /// Like `view`, but for a stored event. Filters run on the result, so that neither their verdict
-  /// nor their cost reveals hidden data.
-  public func shown(_ event: EventRecord) -> EventRecord? {
-    guard !isLimited || shows(Rendering.event(event)) else { return nil }
-    return showsSessions ? event : Visibility.redacted(event) ?? event
   }
 
   /// Whether `view` changes the event.
@@ -104,7 +98,7 @@ public struct Visibility: Sendable {
 
   /// A system event is visible if the resource that it describes is visible. Any other event is
   /// visible if its name or its source job is.
-  private func shows(_ event: Event) -> Bool {
+  package func shows(_ event: Event) -> Bool {
     let id = RecordID(text: event.id) ?? .none
     guard event.system else {
       // The source defaults to the publisher's name, and a job may happen to have the same name. A team
@@ -119,7 +113,7 @@ public struct Visibility: Sendable {
   }
 
   /// Reduces each step that the principal may not see to its position in the tree.
-  func view(of trace: TraceEventResponse) -> TraceEventResponse {
+  package func view(of trace: TraceEventResponse) -> TraceEventResponse {
     var trace = trace
     var seen: Set<String> = []
     for (index, node) in trace.nodes.enumerated() {
@@ -138,7 +132,7 @@ public struct Visibility: Sendable {
 
   // MARK: Sessions
 
-  func view(of execution: Execution) -> Execution {
+  package func view(of execution: Execution) -> Execution {
     var execution = execution
     for index in execution.attempts.indices where !showsSessions {
       execution.attempts[index].session = ""
@@ -175,5 +169,9 @@ extension StateMachine {
     var visibility = Visibility(access.grantedRights(of: principal), jobs.directory, role: role)
     if visibility.isLimited { visibility.teams = access.teams }
     return visibility
+  }
+
+  package func shows(job text: String, to visibility: Visibility) -> Bool {
+    visibility.shows(job: jobs.slot(nameOrID: text).map { jobs[job: $0].id } ?? .none)
   }
 }

@@ -1,20 +1,21 @@
+import Definitions
 import Messages
-import Units
+package import Units
 
 /// The effects of an audited command. Apply only copies bytes into it, so the stored record
 /// depends on no wording and on no masking rule.
-struct AuditDetails: Hashable, Sendable {
+package struct AuditDetails: Hashable, Sendable {
   /// The maximum size of a job's two definitions and their schemas.
   static let maxRevisionBytes = 256 << 10
 
-  var job = ""
-  var execution = RecordID.none
+  package var job = ""
+  package var execution = RecordID.none
   /// The values that the leader has masked, as an encoded `AuditEvent`.
   var values: Bytes = []
   /// The job's version numbers before and after the command. 0 means that the job does not exist.
-  var versions: [UInt64] = []
+  package var versions: [UInt64] = []
   /// An encoded `RevisionRecord`, or empty if it was too large or `MaskAuditCommand` has replaced it.
-  var revision: Bytes = []
+  package var revision: Bytes = []
   /// The payload schemas of the jobs to which the revision's steps pass values.
   var schemas: [Bytes] = []
 

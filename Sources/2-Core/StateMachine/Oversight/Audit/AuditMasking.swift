@@ -1,3 +1,4 @@
+import Definitions
 public import Messages
 public import Units
 
@@ -13,7 +14,7 @@ public struct AuditMasking: Hashable, Sendable {
   }
 
   /// The form in which a query passes the masking to `Services`: changes without a field.
-  var rows: [FieldChange] {
+  package var rows: [FieldChange] {
     schemas.map { FieldChange(before: String(decoding: $0, as: UTF8.self)) }
       + rules.map { FieldChange(after: $0) }
   }

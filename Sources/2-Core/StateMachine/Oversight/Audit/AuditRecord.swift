@@ -1,3 +1,4 @@
+package import Definitions
 public import Messages
 public import Units
 
@@ -16,12 +17,12 @@ public struct AuditRecord: Hashable, Sendable {
   /// The request's `note` or `reason` field.
   var note = ""
   /// The email address or name of an issuer's user.
-  var displayName = ""
-  var details: Boxed<AuditDetails>?
+  package var displayName = ""
+  package var details: Boxed<AuditDetails>?
   /// The number of identical calls that this record represents.
   public var count: UInt64 = 1
   /// The timestamp of the entry that wrote the record.
-  var time = Instant.epoch
+  package var time = Instant.epoch
 
   /// The `reason` of a record that is written before the change is made, when the change may still
   /// fail.
@@ -73,12 +74,12 @@ public struct AuditRecord: Hashable, Sendable {
     if record.isDamaged { return nil }
   }
 
-  init?(_ bytes: Bytes) {
+  package init?(_ bytes: Bytes) {
     var record = RecordReader(bytes)
     self.init(from: &record)
   }
 
-  func message(_ id: RecordID) -> AuditEvent {
+  package func message(_ id: RecordID) -> AuditEvent {
     var event = AuditEvent(
       id: id.text, time: time, principal: principal, method: method, subject: subject.withoutNUL,
       code: UInt32(code.rawValue), reason: reason, peer: origin, note: note, count: count,

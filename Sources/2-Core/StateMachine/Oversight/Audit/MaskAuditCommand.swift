@@ -1,34 +1,16 @@
+import Definitions
 public import Messages
 public import Units
 
 /// Replaces the job definitions in stored audit events with their masked changes. Apply cannot mask them
 /// itself, because the replicated state must not depend on the patterns of a release.
 public struct MaskAuditCommand: Sendable {
-  private static let maxRecords = 16
+  package static let maxRecords = 16
   /// The value of `Keys.Kind.unmaskedAudit` for an event that holds the definitions itself.
-  static let mark: Bytes = [1]
+  package static let mark: Bytes = [1]
 
   /// A record is nil if it has expired.
-  private var items: [(id: RecordID, record: AuditRecord?)]
-
-  /// A query that returns the command for the oldest unmasked events, or nothing if there are none.
-  static func plan() -> QueryStep {
-    .read(
-      [.scan(Keys.all(.unmaskedAudit), reversed: false, limit: maxRecords, bytes: 1 << 20)],
-      QueryRun { marks in
-        let ids = marks[0].compactMap { Keys.id($0.key) }
-        guard !ids.isEmpty else { return .answer([]) }
-        return .read(ids.map { StoreRead.get(Keys.key(.audit, $0)) }[...], perRound: maxRecords) {
-          found in
-          let items = zip(zip(ids, marks[0]), found).map {
-            pending, stored -> (RecordID, AuditRecord?) in
-            let whole = stored.first.map { pending.1.value == mark ? $0.value : pending.1.value }
-            return (pending.0, AuditRecord(whole ?? []))
-          }
-          return .answer(MaskAuditCommand(items: items).encoded())
-        }
-      })
-  }
+  package var items: [(id: RecordID, record: AuditRecord?)]
 
   /// - Parameter mask: receives each event with the rows of its `AuditMasking`.
   public mutating func mask(with mask: (AuditEvent) -> AuditEvent) {
@@ -55,6 +37,10 @@ public struct MaskAuditCommand: Sendable {
     record.numbers(items.map(\.id.rawValue))
     for item in items { record.blob(item.record?.encoded() ?? []) }
     return record.bytes
+  }
+
+  package init(items: [(id: RecordID, record: AuditRecord?)]) {
+    self.items = items
   }
 }
 

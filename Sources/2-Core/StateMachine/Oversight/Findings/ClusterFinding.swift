@@ -1,3 +1,4 @@
+import Definitions
 public import Units
 
 /// A problem of the cluster itself, of which the operators are notified.
@@ -13,7 +14,7 @@ public struct ClusterFinding: Hashable, Sendable {
   public var lastLoss: Instant?
   /// Since when the problem has been absent, so that a new leader need not wait again before it
   /// ends the finding.
-  var goneSince: Instant?
+  package var goneSince: Instant?
 
   /// Identifies the problem while its wording and severity change.
   public var key: String { subject.isEmpty ? check : "\(check)/\(subject)" }

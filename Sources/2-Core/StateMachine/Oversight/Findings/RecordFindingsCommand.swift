@@ -1,14 +1,15 @@
-import Units
+import Definitions
+package import Units
 
 /// Opens, updates and ends the cluster's findings. Applying it a second time changes nothing.
-struct RecordFindingsCommand: Sendable {
-  var raised: [ClusterFinding] = []
+package struct RecordFindingsCommand: Sendable {
+  package var raised: [ClusterFinding] = []
   /// The keys of the findings that have ended.
-  var ended: [String] = []
+  package var ended: [String] = []
 
-  init() {}
+  package init() {}
 
-  func encoded() -> Bytes {
+  package func encoded() -> Bytes {
     var record = RecordWriter()
     record.byte(1)
     record.number(raised.count)
@@ -23,5 +24,15 @@ struct RecordFindingsCommand: Sendable {
     raised = (0..<record.items()).map { _ in ClusterFinding(&record) }
     ended = record.texts()
     if record.isDamaged { return nil }
+  }
+}
+
+extension StateMachine {
+  mutating func recordFindings(_ command: RecordFindingsCommand, _ output: inout ApplyOutput)
+    -> CommandOutcome
+  {
+    for key in command.ended { endFinding(key: key, &output) }
+    for finding in command.raised { raise(finding, &output) }
+    return .success([])
   }
 }

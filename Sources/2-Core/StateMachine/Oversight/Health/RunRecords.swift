@@ -1,30 +1,31 @@
-import Messages
-import Units
+import Definitions
+package import Messages
+package import Units
 
 /// How the last run of a failing job ended. It is kept here because apply cannot read the
 /// execution's record later.
-struct LastFailure: Hashable, Sendable {
+package struct LastFailure: Hashable, Sendable {
   private static let maxErrorBytes = 512
 
   /// FAILED, TIMEOUT, EXPIRED, ATTEMPT_LOST, POISONED, MAY_HAVE_RUN or CLEANUP_FAILED.
-  var reason: String
-  var error: String
-  var exitCode: Int32
-  var attempt: UInt16
-  var host: String
+  package var reason: String
+  package var error: String
+  package var exitCode: Int32
+  package var attempt: UInt16
+  package var host: String
   /// Whether the run expired while a user had the job stopped, in which case no notification is
   /// sent.
-  var isExcused = false
+  package var isExcused = false
   /// For a flow or a fleet run, the first member that failed. The other fields then describe that
   /// member.
-  var part = RecordID.none
-  var partJob = RecordID.none
-  var step = ""
+  package var part = RecordID.none
+  package var partJob = RecordID.none
+  package var step = ""
   /// Set if the job has failed only as a part of other jobs' flows since its last success.
-  var incident: FlowIncident?
+  package var incident: FlowIncident?
 
   /// The host whose absence alone has failed a run on several hosts.
-  var absentHost: String? { attempt == 0 && !host.isEmpty ? host : nil }
+  package var absentHost: String? { attempt == 0 && !host.isEmpty ? host : nil }
 
   init(_ ended: FinishedExecution, attempt: UInt16, host: String) {
     let isLost = ["ATTEMPT_LOST", "POISONED", "MAY_HAVE_RUN"].contains(ended.reason)
@@ -63,7 +64,7 @@ struct LastFailure: Hashable, Sendable {
     record.flag(incident.isAllowed)
   }
 
-  func describe(in notification: inout JobNotice) {
+  package func describe(in notification: inout JobNotice) {
     (notification.reason, notification.error, notification.exitCode) = (reason, error, exitCode)
     (notification.attempt, notification.host) = (UInt32(attempt), host)
   }
@@ -78,11 +79,11 @@ struct PartFailure: Hashable, Sendable {
 /// The consecutive scheduled runs that one schedule has missed. When a run ends, only the runs
 /// missed since its creation remain counted. A job that is always much slower than its schedule
 /// therefore stays overdue, instead of alternating between alert and recovery.
-struct MissedRuns: Hashable, Sendable {
-  enum Cause: UInt8, Sendable, CaseIterable {
+package struct MissedRuns: Hashable, Sendable {
+  package enum Cause: UInt8, Sendable, CaseIterable {
     case overlap, missed, queueFull, replaced, waiting, event
 
-    var name: String {
+    package var name: String {
       switch self {
       case .overlap: "OVERLAP"
       case .missed: "MISSED"
@@ -98,17 +99,17 @@ struct MissedRuns: Hashable, Sendable {
   static let maxInARow: UInt64 = 3
   /// A single missed run is enough if the blocking run is older than this, because the alert for a
   /// nightly job cannot wait for three misses.
-  static let maxGap = TimeSpan.minutes(90)
+  package static let maxGap = TimeSpan.minutes(90)
 
-  var schedule: RecordID
-  var since: Instant
-  var cause = Cause.overlap
-  var count: UInt64 = 0
-  var isOverdue = false
+  package var schedule: RecordID
+  package var since: Instant
+  package var cause = Cause.overlap
+  package var count: UInt64 = 0
+  package var isOverdue = false
   /// Like `count` and `isOverdue`, but only since the schedule last created a run that nothing
   /// blocked.
   var recentCount: UInt64 = 0
-  var isRecentlyOverdue = false
+  package var isRecentlyOverdue = false
 
   init(schedule: RecordID, since: Instant) {
     self.schedule = schedule

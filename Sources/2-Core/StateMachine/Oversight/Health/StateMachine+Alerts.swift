@@ -1,13 +1,24 @@
-import Messages
-import Units
+import Definitions
+package import Messages
+package import Units
 
-/// Checks a job's health. The current problems are compared with what each recipient has already
-/// been sent, so it does not matter what triggered a check or how often it runs.
+/// Opens and ends a job's alerts. A diagnosis is compared with the alerts that are already open, so it
+/// does not matter what triggered a review or how often one runs.
 extension StateMachine {
   /// The maximum interval between checks of a job with a flow, because a flow's members change
   /// without touching its job.
   private static let flowCheckInterval = TimeSpan.minutes(1)
   private static let maxCountedFailures = 255
+  /// No run is overdue before it has run this long, unless its job sets `longer_than`.
+  package static let minRunLimit = TimeSpan.minutes(5)
+
+  package func isInService(_ job: Int32) -> Bool {
+    jobs[job: job].deletion == .none && jobs[version: jobs[job: job].current].definition.isEnabled
+  }
+
+  package func ownNotifyPolicy(of job: Int32) -> NotifyPolicy? {
+    jobs[version: jobs[job: job].current].definition.policy.notify
+  }
 
   /// Makes the next entry check the job.
   mutating func checkSoon(_ job: Int32, _ output: inout ApplyOutput) {
@@ -28,11 +39,26 @@ extension StateMachine {
     return min(policy.startLimit, policy.longerThan ?? StateMachine.minRunLimit)
   }
 
+  /// Brings a job's alerts in line with a diagnosis.
+  mutating func settle(
+    _ job: Int32, _ policy: NotifyPolicy, after end: RunEnd?, by judge: Judge,
+    _ output: inout ApplyOutput
+  ) {
+    guard let end else { return checkHealth(of: job, policy, by: judge, &output) }
+    let before = notificationState.watches[jobs[job: job].id]
+    if before.hasAlerts { endAlerts(of: job, after: end, policy, by: judge, &output) }
+    if end.state.isFailure {
+      checkHealth(of: job, policy, after: end.run, by: judge, &output)
+      if let names = end.failedParts { noteFailedParts(names, job: job, &output) }
+    }
+    sendOutput(after: end, of: job, policy, before: before, &output)
+  }
+
   /// Reports the problems that are due, and sets the job's timer.
   ///
   /// - Parameter ended: the execution that has just failed, if that is the reason for the check.
   mutating func checkHealth(
-    of job: Int32, _ policy: NotifyPolicy, after ended: LiveExecution? = nil,
+    of job: Int32, _ policy: NotifyPolicy, after ended: RunReference? = nil, by judge: Judge,
     _ output: inout ApplyOutput
   ) {
     let id = jobs[job: job].id
@@ -48,42 +74,22 @@ extension StateMachine {
       notificationState.watches.set(watch, of: id, &output)
       if since == nil { next = time + limit }
     }
-    var reader = HealthReader(at: time)
-    let all = problems(of: job, &reader)
-    // An old failure of a job that is out of service is not announced, but the job's remaining runs
-    // are still watched.
-    let isOld = ended == nil && (!isInService(job) || isRetiredSinceFailure(job))
-    let due = all.filter { $0.notifyTime <= time && !(isOld && $0.state == .failing) }
+    let diagnosis = judge(self, output)
     var watch = notificationState.watches[id]
-    if due.isEmpty, watch.alerts.contains(.failed), let run = revival(of: job, at: time) {
+    if watch.alerts.contains(.failed), let run = diagnosis.revival {
       var notification = JobNotice(kind: .recovered, host: watch.failure?.host ?? "")
       (watch.alerts, watch.lapsed) = ([], [])
       notificationState.watches.set(watch, of: id, &output)
       address(&notification, from: job, run)
       addEvent(for: notification, run)
-      recover(job, with: notification, policy, &output)
+      recover(job, with: notification, policy, by: judge, &output)
     }
-    noteProblems(due, among: all, of: job, after: ended, &output)
-    for problem in all where problem.notifyTime > time { next = min(next, problem.notifyTime) }
+    note(diagnosis, of: job, after: ended, &output)
+    next = min(next, diagnosis.nextProblem)
     if jobs[job: job].live > 0 { next = min(next, time + checkInterval(of: job, policy)) }
     watch = notificationState.watches[id]
     watch.nextCheck = next
     notificationState.watches.set(watch, of: id, &output)
-  }
-
-  func notification(about problem: JobProblem, of job: Int32) -> JobNotice {
-    var notification = JobNotice(
-      kind: problem.kind, host: problem.host, reason: problem.detail, limit: problem.limit)
-    notification.health = problem.message
-    address(&notification, from: job, executions.slot(of: problem.execution).map { executions[$0] })
-    notification.execution = problem.message.execution
-    if problem.reason == .lastRunFailed {
-      notificationState.watches[jobs[job: job].id].failure?.describe(in: &notification)
-      if let flow = problem.flow { notification.health?.execution = flow.text }
-    } else if problem.state == .stuck {
-      (notification.reason, notification.limit) = ("WAITING", problem.notifyTime - problem.since)
-    }
-    return notification
   }
 
   // MARK: The end of a run
@@ -133,36 +139,35 @@ extension StateMachine {
     notificationState.watches.set(watch, of: ended.job, &output)
     if let failure { noteFailedPart(execution, failure, &output) }
     guard let policy else { return }
-    let notified = watch.notified
-    if !execution.options.isOwnPart {
-      if !watch.alerts.isEmpty || !watch.lapsed.isEmpty {
-        endAlerts(after: execution, ended, policy, &output)
-      }
-      if ended.state.isFailure {
-        checkHealth(of: job, policy, after: execution, &output)
-        if let flow = ended.flow?.value { noteFailedMembers(of: flow, job: job, &output) }
-      }
+    let hasOutput =
+      ended.last.logged > 0 && !ended.last.details.hasNoOutput && ended.state != .cancelled
+    let needsReview =
+      !execution.options.isOwnPart
+      && (ended.state.isFailure || watch.hasAlerts || !watch.reviews.isEmpty)
+    guard needsReview || hasOutput else { return }
+    let end = end(of: execution, ended, watch, hasOutput: hasOutput)
+    if needsReview { return review(job, policy, after: end, &output) }
+    sendOutput(after: end, of: job, policy, before: watch, &output)
+  }
+
+  private func end(
+    of execution: LiveExecution, _ ended: FinishedExecution, _ watch: JobWatch, hasOutput: Bool
+  ) -> RunEnd {
+    let wasStopped = ended.state == .cancelled && watch.misses.allSatisfy { $0.cause != .replaced }
+    let duration = ended.last.started == .epoch ? .zero : time - ended.last.started
+    var end = RunEnd(
+      run: RunReference(execution), state: ended.state,
+      isInconclusive: isInconclusive(execution, ended), duration: wasStopped ? nil : duration,
+      isLate: execution.options.attempts?.isLate == true, host: host(of: ended.last),
+      hasOutput: hasOutput)
+    guard ended.state.isFailure else { return end }
+    if hasOutput { end.failure = LastFailure(ended, attempt: execution.attempt, host: end.host) }
+    if let flow = ended.flow?.value, flow.kind == .hosts || flow.kind == .steps {
+      // The names are limited, so the count stands for the others.
+      let others = flow.failures > flow.failed.count ? ["\(flow.failures) parts"] : []
+      end.failedParts = flow.failed + others
     }
-    guard ended.last.logged > 0, !ended.last.details.hasNoOutput, ended.state != .cancelled else {
-      return
-    }
-    if ended.state.isFailure {
-      guard silenceEnd(job: ended.job, host: host(of: ended.last)) == nil else { return }
-      // The output of a job that is known to fail is sent with the messages of its incident.
-      // A relapse of a flapping job may end before the next of them, so its output cannot wait.
-      let isAlerted = notificationState.watches[ended.job].alerts.contains(.failed)
-      if isAlerted, !watch.alerts.contains(.failed) {
-        let notification = outputNotification(of: execution, ended)
-        changeFacts(of: ended.job, &output) { source, _ in source.add(.output, notification) }
-      }
-      let informed = isAlerted ? recipients(of: job, policy) { $0.includes(.failed) } : []
-      return sendOutput(of: execution, ended, policy, except: informed, &output)
-    }
-    // The notification of a new failure already includes the log.
-    let informed = notificationState.watches[ended.job].notified.filter {
-      $0.kind == .failed && !notified.contains($0)
-    }
-    sendOutput(of: execution, ended, policy, except: informed.map(\.recipient), &output)
+    return end
   }
 
   /// A run does not show that the job works again if it has skipped its work, or if it belongs to a
@@ -206,7 +211,7 @@ extension StateMachine {
       recipients(of: step.job, $0) { $0.includes(.approvalWanted) }
     }
     var notification = JobNotice(kind: .approvalWanted)
-    address(&notification, from: executions[top].job, step)
+    address(&notification, from: executions[top].job, RunReference(step))
     for recipient in recipients(
       of: executions[top].job, policy, wants: { $0.includes(.approvalWanted) })
     where informed?.contains(recipient) != true {
@@ -217,58 +222,68 @@ extension StateMachine {
   /// Ends the alerts whose problems are gone. A recovery is announced only after a completed run.
   /// But however the run ended, a problem that is gone is announced again if it returns.
   private mutating func endAlerts(
-    after execution: LiveExecution, _ ended: FinishedExecution, _ policy: NotifyPolicy,
+    of job: Int32, after end: RunEnd, _ policy: NotifyPolicy, by judge: Judge,
     _ output: inout ApplyOutput
   ) {
-    var (watch, reader) = (notificationState.watches[ended.job], HealthReader(at: time))
-    var lasting = problems(of: execution.job, &reader).filter { $0.notifyTime <= time }.map(\.kind)
+    let (id, diagnosis) = (jobs[job: job].id, judge(self, output))
+    var (watch, lasting) = (notificationState.watches[id], diagnosis.lasting)
     // If every run of a job is too slow, that is one problem, not one per run.
-    let duration = ended.last.started == .epoch ? .zero : time - ended.last.started
-    let wasSlow = runLimit(of: execution.job).map { duration >= $0 } ?? false
-    let wasStopped = ended.state == .cancelled && watch.misses.allSatisfy { $0.cause != .replaced }
-    if !wasStopped, wasSlow || execution.options.attempts?.isLate == true {
+    if let duration = end.duration, end.isLate || diagnosis.runLimit.map({ duration >= $0 }) == true
+    {
       lasting.append(.ranTooLong)
     }
     for kind in watch.alerts where !lasting.contains(kind) { watch.lapse(kind) }
-    let over = ended.state == .completed && !isInconclusive(execution, ended) ? watch.lapsed : []
+    let over = end.showsSuccess ? watch.lapsed : []
     if !over.isEmpty { (watch.lapsed, watch.nextCheck) = ([], time) }
     if watch.alerts.isEmpty { watch.lastNotified = .epoch }
-    notificationState.watches.set(watch, of: ended.job, &output)
+    notificationState.watches.set(watch, of: id, &output)
     guard !over.isEmpty else {
-      if version.follows(settled: .incidents),
-        ended.state == .cancelled || isInconclusive(execution, ended)
-      {
-        checkSoon(execution.job, &output)
+      if version.follows(settled: .incidents), end.state == .cancelled || end.isInconclusive {
+        checkSoon(job, &output)
       }
       return
     }
 
-    var notification = JobNotice(kind: .recovered, host: host(of: ended.last))
-    address(&notification, from: execution.job, execution)
-    if watch.alerts.isEmpty { addEvent(for: notification, execution) }
-    recover(execution.job, with: notification, policy, &output)
+    var notification = JobNotice(kind: .recovered, host: end.host)
+    address(&notification, from: job, end.run)
+    if watch.alerts.isEmpty { addEvent(for: notification, end.run) }
+    recover(job, with: notification, policy, by: judge, &output)
   }
 
-  private mutating func sendOutput(
-    of execution: LiveExecution, _ ended: FinishedExecution, _ policy: NotifyPolicy,
-    except informed: [String], _ output: inout ApplyOutput
+  /// - Parameter before: the job's watch before the run's end was judged.
+  mutating func sendOutput(
+    after end: RunEnd, of job: Int32, _ policy: NotifyPolicy, before: JobWatch,
+    _ output: inout ApplyOutput
   ) {
-    let wanted = recipients(of: execution.job, policy) { $0.includes(.output) }
+    guard end.hasOutput else { return }
+    let id = jobs[job: job].id
+    var informed: [String] = []
+    if !end.state.isFailure {
+      // The notification of a new failure already includes the log.
+      informed = notificationState.watches[id].notified
+        .filter { $0.kind == .failed && !before.notified.contains($0) }.map(\.recipient)
+    } else if silenceEnd(job: id, host: end.host) != nil {
+      return
+    } else if notificationState.watches[id].alerts.contains(.failed) {
+      // The output of a job that is known to fail is sent with the messages of its incident.
+      // A relapse of a flapping job may end before the next of them, so its output cannot wait.
+      informed = recipients(of: job, policy) { $0.includes(.failed) }
+      if !before.alerts.contains(.failed) {
+        let notification = outputNotification(after: end, of: job)
+        changeFacts(of: id, &output) { source, _ in source.add(.output, notification) }
+      }
+    }
+    let wanted = recipients(of: job, policy) { $0.includes(.output) }
     for recipient in wanted where !informed.contains(recipient) {
-      let notification = outputNotification(of: execution, ended)
+      let notification = outputNotification(after: end, of: job)
       notificationState.outboxes.add(notification, for: recipient, at: time, &output)
     }
   }
 
-  private func outputNotification(of execution: LiveExecution, _ ended: FinishedExecution)
-    -> JobNotice
-  {
-    var notification = JobNotice(kind: .output, host: host(of: ended.last))
-    address(&notification, from: execution.job, execution)
-    if ended.state.isFailure {
-      LastFailure(ended, attempt: execution.attempt, host: notification.host).describe(
-        in: &notification)
-    }
+  private func outputNotification(after end: RunEnd, of job: Int32) -> JobNotice {
+    var notification = JobNotice(kind: .output, host: end.host)
+    address(&notification, from: job, end.run)
+    end.failure?.describe(in: &notification)
     return notification
   }
 }
@@ -276,10 +291,10 @@ extension StateMachine {
 extension [NotifyPolicy.Kind] {
   /// The kinds without OUTPUT. OUTPUT is an addition to the other kinds, so listing it does not
   /// restrict them.
-  var alerts: [NotifyPolicy.Kind] { filter { $0 != .output } }
+  package var alerts: [NotifyPolicy.Kind] { filter { $0 != .output } }
 
   /// Returns whether a recipient with this `on` list receives notifications of the given kind.
-  func includes(_ kind: NotifyPolicy.Kind) -> Bool {
+  package func includes(_ kind: NotifyPolicy.Kind) -> Bool {
     contains(kind) || kind != .output && alerts.isEmpty
   }
 }

@@ -1,12 +1,12 @@
 import Messages
-import Units
+package import Units
 
 /// The run of another job's flow in which a job failed.
-struct FlowIncident: Hashable, Sendable {
-  var job: RecordID
-  var run: RecordID
+package struct FlowIncident: Hashable, Sendable {
+  package var job: RecordID
+  package var run: RecordID
   /// Whether the flow allows the failure.
-  var isAllowed: Bool
+  package var isAllowed: Bool
 }
 
 /// Makes a failed part and its failed flow one incident, which is reported on the flow's job.
@@ -56,22 +56,5 @@ extension StateMachine {
       }
       if member.kind == .children, flows[id]?.source.policy == .ignore { return }
     }
-  }
-
-  /// Returns whether a job's only problem is a failure within a flow that allows it or is itself
-  /// reported. Lists of what needs attention leave such a job out.
-  ///
-  /// - Parameter isListed: whether the job in a slot is in the same list.
-  func isReportedByFlow(_ job: Int32, _ problems: [JobProblem], isListed: (Int32) -> Bool) -> Bool {
-    let id = jobs[job: job].id
-    guard problems.count == 1, problems[0].reason == .lastRunFailed,
-      let incident = notificationState.watches[id].failure?.incident,
-      deadLetters.count(ofJob: id) == 0
-    else { return false }
-    if incident.isAllowed { return true }
-    guard let flow = jobs.slot(of: incident.job), isListed(flow) else { return false }
-    let statistics = jobs[job: flow].counts.statistics
-    return deadLetters.job(of: incident.run) != nil
-      || statistics.failingSince != nil && statistics.lastFailure.execution >= incident.run
   }
 }

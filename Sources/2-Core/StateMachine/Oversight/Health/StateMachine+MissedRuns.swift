@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -58,7 +59,7 @@ extension StateMachine {
     }
     notificationState.watches.set(watch, of: schedules[position].job, &output)
     guard watch.misses[index].isOverdue, let policy = notifyPolicy(of: job) else { return }
-    checkHealth(of: job, policy, &output)
+    review(job, policy, &output)
   }
 
   /// Returns whether a run has started, and is still within its job's `longer_than`.

@@ -1,52 +1,12 @@
+import Definitions
 import Messages
 import Units
 
-/// Detects work that is left undone although no run has failed.
+/// Records work that is left undone although no run has failed.
 extension StateMachine {
-  /// How long a job may skip its work, unless it sets `success_within`.
-  private static let maxSkippedTime = TimeSpan.hours(7 * 24)
-
-  func problemsOfOmissions(of job: Int32) -> [JobProblem] {
-    let (skipped, leftOut) = (
-      jobs[job: job].counts.statistics.skipped, flows.leftOut[jobs[job: job].id]
-    )
-    guard skipped.count > 0 || !leftOut.isEmpty, isInService(job),
-      !hasOnlyInactiveSchedules(job) || runsDespiteRetirement(job)
-    else { return [] }
-    var found: [JobProblem] = []
-    let known = leftOut.filter { knows(host: $0.text) }
-    // A silenced host must not hide the others.
-    let unsilenced = known.last { silenceEnd(host: $0.text) == nil }
-    if let host = unsilenced ?? known.last, expectsAllHosts(job) {
-      found.append(
-        JobProblem(
-          reason: .hostLeftOut, since: host.since, count: UInt64(known.count), host: host.text))
-    }
-    if skipped.count > 0 {
-      let own = jobs[version: jobs[job: job].current].definition.policy.notify?.successWithin
-      // With `success_within`, the problem begins together with the alert that it explains.
-      let expected = max(
-        notificationState.watches[jobs[job: job].id].expectedSince,
-        jobs[job: job].counts.statistics.lastSuccess.time)
-      let (since, limit) = own.map { (expected, $0) } ?? (skipped.since, Self.maxSkippedTime)
-      found.append(
-        JobProblem(
-          reason: .workSkipped, since: since, begins: since + limit,
-          execution: skipped.last.execution, count: skipped.count, limit: limit))
-    }
-    return found
-  }
-
-  /// The watchdog reports such a job, unless it was stopped permanently.
-  private func hasOnlyInactiveSchedules(_ job: Int32) -> Bool {
-    let ids = jobs[job: job].schedules
-    return (1...1_000).contains(ids.count)
-      && !ids.contains { schedules.index(of: $0).map { schedules[$0].isActive } ?? false }
-  }
-
   /// Returns the name of the working job that an import has replaced with this job, as long as nobody
   /// has enabled or disabled the replacement.
-  func jobReplacedByImport(_ job: Int32) -> String? {
+  package func jobReplacedByImport(_ job: Int32) -> String? {
     let current = jobs[job: job].current
     guard jobs[version: current].definition.policy.isImported,
       !jobs[version: current].definition.isEnabled, jobs[job: job].disableRecord == nil
@@ -60,7 +20,7 @@ extension StateMachine {
   // MARK: Hosts that fleet runs leave out
 
   /// A job with `seen_within` 0 asks for the hosts that happen to be online, and for no others.
-  private func expectsAllHosts(_ job: Int32) -> Bool {
+  package func expectsAllHosts(_ job: Int32) -> Bool {
     let target = jobs[version: jobs[job: job].current].definition.policy.flow?.value.target
     return target?.mode == .all && target?.hostAge != .zero && !isOneOff(job: job)
   }

@@ -1,24 +1,25 @@
-import Messages
-import Units
+import Definitions
+package import Messages
+package import Units
 
 /// The leader's decision about who is told what. It contains only results, so the rules can change in any
 /// release.
-struct AlertDecisions: Sendable {
+package struct AlertDecisions: Sendable {
   /// The facts up to this entry have been considered.
-  var index: LogIndex
+  package var index: LogIndex
   /// See `StateMachine.basis(of:)`.
-  var basis = Hash128(of: [])
-  var sources: [(id: RecordID, source: AlertSource)] = []
-  var threads: [(key: UInt64, thread: AlertThread)] = []
-  var states: [IncidentState] = []
+  package var basis = Hash128(of: [])
+  package var sources: [(id: RecordID, source: AlertSource)] = []
+  package var threads: [(key: UInt64, thread: AlertThread)] = []
+  package var states: [IncidentState] = []
   /// When each source must be checked again.
-  var checks: [(id: RecordID, time: Instant)] = []
+  package var checks: [(id: RecordID, time: Instant)] = []
   /// The notifications to queue, each with its recipient.
-  var notifications: [JobNotice] = []
+  package var notifications: [JobNotice] = []
   /// The scheduled time of the weekly summary, if the notifications contain one.
-  var summaryTime: Instant?
+  package var summaryTime: Instant?
 
-  func command(for machine: StateMachine) -> Command {
+  package func command(for machine: StateMachine) -> Command {
     var record = RecordWriter()
     record.byte(1)
     record.number(index.rawValue)
@@ -43,6 +44,23 @@ struct AlertDecisions: Sendable {
     }
     list(notifications) { $1.blob($0.encoded()) }
     return Command(CommandHeader(.decideAlerts), body: record.bytes)
+  }
+
+  package init(
+    index: LogIndex, basis: Hash128 = Hash128(of: []),
+    sources: [(id: RecordID, source: AlertSource)] = [],
+    threads: [(key: UInt64, thread: AlertThread)] = [], states: [IncidentState] = [],
+    checks: [(id: RecordID, time: Instant)] = [], notifications: [JobNotice] = [],
+    summaryTime: Instant? = nil
+  ) {
+    self.index = index
+    self.basis = basis
+    self.sources = sources
+    self.threads = threads
+    self.states = states
+    self.checks = checks
+    self.notifications = notifications
+    self.summaryTime = summaryTime
   }
 }
 
@@ -70,5 +88,7 @@ extension AlertDecisions {
 
 extension AlertSource {
   /// The part of the source that belongs to the leader.
-  var decided: AlertSource { AlertSource(deliveries: deliveries, recovery: recovery, notes: notes) }
+  package var decided: AlertSource {
+    AlertSource(deliveries: deliveries, recovery: recovery, notes: notes)
+  }
 }

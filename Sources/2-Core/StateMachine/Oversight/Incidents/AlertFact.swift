@@ -1,10 +1,11 @@
-import Messages
-import Units
+import Definitions
+package import Messages
+package import Units
 
 /// Something that has happened to a job or a finding. It is stored until the leader has decided whom to
 /// notify, so that a problem is reported even if it ends at once, or if the leader changes.
-struct AlertFact: Hashable, Sendable {
-  enum Kind: UInt8, CaseIterable, Sendable {
+package struct AlertFact: Hashable, Sendable {
+  package enum Kind: UInt8, CaseIterable, Sendable {
     /// The source was checked. The facts of the kind `due` are the problems that the check found.
     case checked, due
     /// A problem has begun, or begun again.
@@ -19,11 +20,11 @@ struct AlertFact: Hashable, Sendable {
     case output
   }
 
-  var kind: Kind
-  var notification = JobNotice()
-  var details = Bytes()
+  package var kind: Kind
+  package var notification = JobNotice()
+  package var details = Bytes()
   /// The entry that recorded the fact. It is zero until the fact is stored.
-  var index = LogIndex.zero
+  package var index = LogIndex.zero
 }
 
 extension AlertFact {
@@ -55,11 +56,11 @@ extension AlertSource {
     add(.checked, JobNotice())
   }
 
-  func notifications(_ kind: AlertFact.Kind) -> [JobNotice] {
+  package func notifications(_ kind: AlertFact.Kind) -> [JobNotice] {
     facts.filter { $0.kind == kind }.map(\.notification)
   }
 }
 
 extension JobNotice {
-  var incidentID: IncidentID { IncidentID(incident?.id ?? "") }
+  package var incidentID: IncidentID { IncidentID(incident?.id ?? "") }
 }

@@ -1,18 +1,19 @@
-import Messages
-import Units
+import Definitions
+package import Messages
+package import Units
 
 /// Identifies an incident by its cause, in the form `TYPE/SUBJECT`. It compares bytes rather than
 /// Unicode characters, so it is safe to use in apply.
-struct IncidentID: Hashable, Sendable {
-  enum Kind: String {
+package struct IncidentID: Hashable, Sendable {
+  package enum Kind: String {
     case job, hosts, queue, module, freeze, workers, placement, outage, `import`
   }
 
-  let text: String
-  let key: UInt64
+  package let text: String
+  package let key: UInt64
 
   /// An ID without a subject is shown without its slash, and is accepted in both forms.
-  init(_ text: String) {
+  package init(_ text: String) {
     let slash = UInt8(ascii: "/")
     let full = Bytes(text.utf8) + (text.utf8.contains(slash) ? [] : [slash])
     let hasSubject = full.dropLast().contains(slash)
@@ -20,39 +21,50 @@ struct IncidentID: Hashable, Sendable {
     key = Hash128(of: full).low
   }
 
-  init(_ kind: Kind, _ subject: String) { self.init("\(kind.rawValue)/\(subject)") }
+  package init(_ kind: Kind, _ subject: String) { self.init("\(kind.rawValue)/\(subject)") }
 
   /// Nil for an incident that only a finding about the cluster can open.
-  var kind: Kind? { Kind(rawValue: String(decoding: typeBytes, as: UTF8.self)) }
-  var subject: String { String(decoding: text.utf8.dropFirst(typeBytes.count + 1), as: UTF8.self) }
-  var host: String? { kind == .hosts ? subject : nil }
+  package var kind: Kind? { Kind(rawValue: String(decoding: typeBytes, as: UTF8.self)) }
+  package var subject: String {
+    String(decoding: text.utf8.dropFirst(typeBytes.count + 1), as: UTF8.self)
+  }
+  package var host: String? { kind == .hosts ? subject : nil }
 
   /// The ID under which the incident's finding has its `AlertSource` and its timer. The highest bit
   /// keeps it apart from the IDs of jobs.
-  var findingID: RecordID { RecordID(key | 1 << 63) }
+  package var findingID: RecordID { RecordID(key | 1 << 63) }
 
   private var typeBytes: Substring.UTF8View { text.utf8.prefix { $0 != UInt8(ascii: "/") } }
 }
 
-struct Acknowledgement: Hashable, Sendable {
-  var time: Instant
-  var author: String
-  var note: String
+package struct Acknowledgement: Hashable, Sendable {
+  package var time: Instant
+  package var author: String
+  package var note: String
 }
 
-struct IncidentState: Hashable, Sendable {
-  var id: IncidentID
-  var start: Instant
-  var acknowledgement: Acknowledgement?
+package struct IncidentState: Hashable, Sendable {
+  package var id: IncidentID
+  package var start: Instant
+  package var acknowledgement: Acknowledgement?
   /// Labels for what has gone wrong, oldest first: errors, pauses, hosts, steps and recipients.
-  var failures: [String] = []
+  package var failures: [String] = []
 
-  static let maxFailures = 200
+  package static let maxFailures = 200
+
+  package init(
+    id: IncidentID, start: Instant, acknowledgement: Acknowledgement? = nil, failures: [String] = []
+  ) {
+    self.id = id
+    self.start = start
+    self.acknowledgement = acknowledgement
+    self.failures = failures
+  }
 }
 
 /// One recipient's sent and pending notifications about a problem of a job or the cluster.
-struct AlertDelivery: Hashable, Sendable {
-  enum Phase: UInt8, CaseIterable, Sendable {
+package struct AlertDelivery: Hashable, Sendable {
+  package enum Phase: UInt8, CaseIterable, Sendable {
     case open
     /// The problem is gone, but no run has completed since.
     case lapsed
@@ -65,7 +77,7 @@ struct AlertDelivery: Hashable, Sendable {
   }
 
   /// The next notification that the recipient needs.
-  enum Need: UInt8, CaseIterable, Sendable {
+  package enum Need: UInt8, CaseIterable, Sendable {
     case reminder
     /// More about a known cause, which waits for the incident's next message.
     case update
@@ -75,47 +87,64 @@ struct AlertDelivery: Hashable, Sendable {
     case news
   }
 
-  var recipient: String
-  var kind: NotifyPolicy.Kind
+  package var recipient: String
+  package var kind: NotifyPolicy.Kind
   /// Distinguishes the problems that share a kind and an incident.
-  var topic: UInt64 = 0
+  package var topic: UInt64 = 0
   /// Nil once the problem has been gone for a day, so that only a recovery remains to be sent.
-  var incident: IncidentID?
+  package var incident: IncidentID?
   /// The key of the `AlertThread`, or 0 if there is no incident.
-  var thread: UInt64 = 0
-  var phase = Phase.open
-  var need = Need.update
+  package var thread: UInt64 = 0
+  package var phase = Phase.open
+  package var need = Need.update
   /// When the last notification was queued, or the epoch if there was none.
-  var sent = Instant.epoch
+  package var sent = Instant.epoch
   /// When the problem ended. It has no meaning while the delivery is open.
-  var ended = Instant.epoch
+  package var ended = Instant.epoch
 
-  var isUnresolved: Bool { phase != .recovering && phase != .closed }
+  package var isUnresolved: Bool { phase != .recovering && phase != .closed }
   /// Whether a notification is waiting for the thread to allow it.
   var isHeld: Bool { phase == .recovering || phase == .open && (need == .update || need == .news) }
+
+  package init(
+    recipient: String, kind: NotifyPolicy.Kind, topic: UInt64 = 0, incident: IncidentID? = nil,
+    thread: UInt64 = 0, phase: AlertDelivery.Phase = Phase.open,
+    need: AlertDelivery.Need = Need.update, sent: Instant = Instant.epoch,
+    ended: Instant = Instant.epoch
+  ) {
+    self.recipient = recipient
+    self.kind = kind
+    self.topic = topic
+    self.incident = incident
+    self.thread = thread
+    self.phase = phase
+    self.need = need
+    self.sent = sent
+    self.ended = ended
+  }
 }
 
 /// The part that one job, or one finding about the cluster, has in incidents.
-struct AlertSource: Hashable, Sendable {
+package struct AlertSource: Hashable, Sendable {
   /// The incidents of the problems that the last check found.
-  var open: [IncidentID] = []
-  var deliveries: [AlertDelivery] = []
+  package var open: [IncidentID] = []
+  package var deliveries: [AlertDelivery] = []
   /// The notification for the deliveries that are recovering.
-  var recovery: JobNotice?
-  var finding: ClusterFinding?
+  package var recovery: JobNotice?
+  package var finding: ClusterFinding?
   /// What has happened since the leader's last decision, oldest first.
-  var facts: [AlertFact] = []
+  package var facts: [AlertFact] = []
   /// The leader's `AlertNotes`, which apply does not read.
-  var notes = Bytes()
+  package var notes = Bytes()
 
   /// The open incidents, followed by those whose end has not been announced. It may have duplicates.
-  var incidents: [IncidentID] {
+  package var incidents: [IncidentID] {
     open + deliveries.filter { $0.phase != .closed }.compactMap(\.incident)
       + facts.filter { $0.kind == .begun }.map(\.notification.incidentID)
   }
 
   /// Records that all problems are fixed, except for those of the `lasting` kinds.
-  mutating func recover(
+  package mutating func recover(
     with notification: JobNotice, lasting: [NotifyPolicy.Kind], at time: Instant
   ) {
     recovery = notification
@@ -123,6 +152,18 @@ struct AlertSource: Hashable, Sendable {
     where delivery.isUnresolved && !lasting.contains(delivery.kind) {
       (deliveries[index].phase, deliveries[index].ended) = (.recovering, time)
     }
+  }
+
+  package init(
+    open: [IncidentID] = [], deliveries: [AlertDelivery] = [], recovery: JobNotice? = nil,
+    finding: ClusterFinding? = nil, facts: [AlertFact] = [], notes: Bytes = Bytes()
+  ) {
+    self.open = open
+    self.deliveries = deliveries
+    self.recovery = recovery
+    self.finding = finding
+    self.facts = facts
+    self.notes = notes
   }
 }
 

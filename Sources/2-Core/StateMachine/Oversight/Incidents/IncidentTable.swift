@@ -1,17 +1,18 @@
+import Definitions
 import Messages
-import Units
+package import Units
 
 /// The stored incidents. An incident or a thread exists for as long as a source refers to it.
-struct IncidentTable: Sendable {
+package struct IncidentTable: Sendable {
   private enum Part: UInt64 {
     case source, incident, thread
   }
 
   /// Maps the key of an incident or a thread to sources.
-  struct Index: Sendable {
+  package struct Index: Sendable {
     private var members: [UInt64: Set<RecordID>] = [:]
 
-    subscript(key: UInt64) -> Set<RecordID> { members[key] ?? [] }
+    package subscript(key: UInt64) -> Set<RecordID> { members[key] ?? [] }
 
     /// Returns the keys that have lost their last source, in ascending order.
     fileprivate mutating func move(_ id: RecordID, from old: [UInt64], to new: [UInt64]) -> [UInt64]
@@ -25,21 +26,21 @@ struct IncidentTable: Sendable {
     }
   }
 
-  private(set) var sources: [RecordID: AlertSource] = [:]
-  private(set) var states: [UInt64: IncidentState] = [:]
-  private(set) var threads: [UInt64: AlertThread] = [:]
+  package private(set) var sources: [RecordID: AlertSource] = [:]
+  package private(set) var states: [UInt64: IncidentState] = [:]
+  package private(set) var threads: [UInt64: AlertThread] = [:]
 
   // The following fields are derived from the sources.
-  private(set) var byIncident = Index()
+  package private(set) var byIncident = Index()
   private var byThread = Index()
-  private(set) var heldByThread = Index()
-  private(set) var unresolvedByThread = Index()
-  private(set) var openFindings: [RecordID: ClusterFinding] = [:]
+  package private(set) var heldByThread = Index()
+  package private(set) var unresolvedByThread = Index()
+  package private(set) var openFindings: [RecordID: ClusterFinding] = [:]
   /// The sources that have been checked since the leader's last decision about them.
-  private(set) var undecided: Set<RecordID> = []
+  package private(set) var undecided: Set<RecordID> = []
 
   /// Stores a source, and returns the threads whose last unresolved problem has thereby ended.
-  mutating func set(
+  package mutating func set(
     _ source: AlertSource, of id: RecordID, at time: Instant, _ output: inout ApplyOutput
   )
     -> [UInt64]
@@ -67,12 +68,12 @@ struct IncidentTable: Sendable {
     return emptied.resolved
   }
 
-  mutating func set(_ state: IncidentState, _ output: inout ApplyOutput) {
+  package mutating func set(_ state: IncidentState, _ output: inout ApplyOutput) {
     guard states.updateValue(state, forKey: state.id.key) != state else { return }
     output.put(Self.key(.incident, state.id.key), Self.encode(state.write))
   }
 
-  mutating func set(_ thread: AlertThread, key: UInt64, _ output: inout ApplyOutput) {
+  package mutating func set(_ thread: AlertThread, key: UInt64, _ output: inout ApplyOutput) {
     guard threads.updateValue(thread, forKey: key) != thread else { return }
     output.put(Self.key(.thread, key), Self.encode(thread.write))
   }

@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -15,29 +16,19 @@ extension StateMachine {
     store(source, of: id, &output)
   }
 
-  /// Assigns the due problems to incidents, and publishes the events of the new ones.
-  mutating func noteProblems(
-    _ due: [JobProblem], among all: [JobProblem], of job: Int32, after ended: LiveExecution?,
+  /// Records the alerts of a diagnosis, and publishes the events of the new ones.
+  mutating func note(
+    _ diagnosis: JobDiagnosis, of job: Int32, after ended: RunReference?,
     _ output: inout ApplyOutput
   ) {
     let id = jobs[job: job].id
-    guard !due.isEmpty || notificationState.incidents.sources[id] != nil else { return }
-    let begun = all.filter { $0.begins <= time }
-    var (watch, current, new) = (notificationState.watches[id], [JobNotice](), [JobNotice]())
-    // No run will make up for the work that a permanently stopped job has missed.
-    var waived: [JobHealth.Reason] = isRetired(job) ? [.runsSkipped] : []
-    if !waived.isEmpty, !runsDespiteRetirement(job) { waived += [.hostLeftOut, .workSkipped] }
-    for problem in due where !waived.contains(problem.reason) {
-      var notification = notification(about: problem, of: job)
-      notification.incident = NoticeIncident(
-        id: incident(of: problem, among: begun, of: job).text,
-        pausedSchedule: problem.kind == .failed ? problem.subject : "")
-      current.append(notification)
-      guard !watch.alerts.contains(problem.kind) else { continue }
-      watch.alerts.append(problem.kind)
-      new.append(notification)
-      addEvent(
-        for: notification, executions.slot(of: problem.execution).map { executions[$0] } ?? ended)
+    guard diagnosis.hasProblems || notificationState.incidents.sources[id] != nil else { return }
+    let current = diagnosis.alerts.map(\.notification)
+    var (watch, new) = (notificationState.watches[id], [JobNotice]())
+    for alert in diagnosis.alerts where !watch.alerts.contains(alert.notification.kind) {
+      watch.alerts.append(alert.notification.kind)
+      new.append(alert.notification)
+      addEvent(for: alert.notification, alert.run ?? ended)
     }
     notificationState.watches.set(watch, of: id, &output)
     changeFacts(of: id, &output) { source, _ in
@@ -48,14 +39,11 @@ extension StateMachine {
   }
 
   /// Records all hosts or steps that have failed, because an alert describes only the first of them.
-  mutating func noteFailedMembers(of flow: FlowEnd, job: Int32, _ output: inout ApplyOutput) {
+  mutating func noteFailedParts(_ parts: [String], job: Int32, _ output: inout ApplyOutput) {
     let id = jobs[job: job].id
-    guard flow.kind == .hosts || flow.kind == .steps,
-      notificationState.incidents.undecided.contains(id)
-    else { return }
-    // The names are limited, so the count stands for the others.
+    guard notificationState.incidents.undecided.contains(id) else { return }
     var names = RecordWriter()
-    names.texts(flow.failed + (flow.failures > flow.failed.count ? ["\(flow.failures) parts"] : []))
+    names.texts(parts)
     changeFacts(of: id, &output) { source, _ in
       source.add(.failedParts, JobNotice(), details: names.bytes)
     }
@@ -63,7 +51,8 @@ extension StateMachine {
 
   /// Records a completed run that has ended some of the job's alerts.
   mutating func recover(
-    _ job: Int32, with notification: JobNotice, _ policy: NotifyPolicy, _ output: inout ApplyOutput
+    _ job: Int32, with notification: JobNotice, _ policy: NotifyPolicy, by judge: Judge,
+    _ output: inout ApplyOutput
   ) {
     let id = jobs[job: job].id
     guard notificationState.incidents.sources[id] != nil else { return }
@@ -71,7 +60,7 @@ extension StateMachine {
     changeFacts(of: id, &output) { source, _ in
       source.add(.recovered, notification, details: lasting)
     }
-    checkHealth(of: job, policy, &output)
+    checkHealth(of: job, policy, by: judge, &output)
   }
 
   /// Keeps what the leader needs to know of a job that is being removed. A one-off job is removed as soon

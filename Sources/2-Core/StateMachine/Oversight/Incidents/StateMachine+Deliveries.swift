@@ -1,38 +1,6 @@
 import Messages
 import Units
 
-/// A current problem of a job or of the cluster.
-struct IncidentAlert {
-  var notification: JobNotice
-  var incident: IncidentID
-  var topic: UInt64 = 0
-  var recipients: [String]
-  /// Nil if the incident's ID says all that is known about the cause.
-  var cause: AlertCause?
-  /// Whether the problem follows from another one, so that it is not urgent even if it is new.
-  var isExplained = false
-  /// Whether the problem has just begun, or begun again.
-  var isNew = false
-  /// Whether the problem is announced like a new cause, even if its cause is known.
-  var isUrgent = false
-  /// Whether the watchdog has found that work is missing.
-  var hasVerdict = false
-  var isRepeated = true
-  var isSilenced = false
-  /// Whether the next run can escape the silence by failing on another host.
-  var canLeaveSilence = false
-}
-
-/// The recipients and reminder settings of a job or a finding.
-struct AlertAudience {
-  var all: [String]
-  var ofRecovery: [String]
-  /// The recipients who are subscribed to nothing but recoveries.
-  var ofRecoveryOnly: [String] = []
-  var sendsReminders = true
-  var remindEvery: TimeSpan?
-}
-
 /// The bookkeeping of deliveries that all machine versions share.
 extension StateMachine {
   /// Stores a source, and releases the recoveries that have been waiting for it.
@@ -97,7 +65,7 @@ extension StateMachine {
   }
 
   /// A pager opens and resolves its alerts by job, so it has a thread for each job, whatever the cause.
-  func thread(of incident: IncidentID, job: String, for recipient: String)
+  package func thread(of incident: IncidentID, job: String, for recipient: String)
     -> (key: UInt64, isShared: Bool)
   {
     let id = !job.isEmpty && sendsSeparately(to: recipient) ? IncidentID(.job, job) : incident

@@ -1,21 +1,21 @@
 import Messages
-import Units
+package import Units
 
 /// An incident whose problem exists now, or keeps returning.
-struct OpenIncident: Sendable {
-  var id: String
-  var start: Instant
+package struct OpenIncident: Sendable {
+  package var id: String
+  package var start: Instant
   /// The affected jobs, oldest first.
-  var jobs: [RecordID]
+  package var jobs: [RecordID]
   /// The job that the incident is about, or `none` if jobs can share its cause.
-  var job: RecordID
-  var host: String
-  var finding: ClusterFinding?
-  var isFlapping: Bool
-  var acknowledgement: Acknowledgement?
+  package var job: RecordID
+  package var host: String
+  package var finding: ClusterFinding?
+  package var isFlapping: Bool
+  package var acknowledgement: Acknowledgement?
 
   /// A human-readable description of a shared cause. It is empty for the incident of a single job.
-  var cause: String {
+  package var cause: String {
     if let finding { return finding.message }
     let id = IncidentID(id)
     return switch id.kind {
@@ -36,14 +36,14 @@ struct OpenIncident: Sendable {
 /// Lists incidents, and applies the changes that do not come from a job's health.
 extension StateMachine {
   /// The open incidents, oldest first. O(jobs with alerts).
-  var openIncidents: [OpenIncident] {
+  package var openIncidents: [OpenIncident] {
     notificationState.incidents.states.values.sorted {
       ($0.start, $0.id.key) < ($1.start, $1.id.key)
     }
     .compactMap { openIncident($0.id.text) }
   }
 
-  func openIncident(_ text: String) -> OpenIncident? {
+  package func openIncident(_ text: String) -> OpenIncident? {
     let (id, table) = (IncidentID(text), notificationState.incidents)
     guard let state = table.states[id.key] else { return nil }
     func isFlapping(_ member: RecordID) -> Bool {
@@ -112,7 +112,7 @@ extension StateMachine {
 
   // MARK: Findings about the cluster
 
-  var openFindings: [ClusterFinding] {
+  package var openFindings: [ClusterFinding] {
     notificationState.incidents.openFindings.values.sorted {
       $0.key.utf8.lexicographicallyPrecedes($1.key.utf8)
     }
@@ -129,7 +129,7 @@ extension StateMachine {
     check(finding, &output)
   }
 
-  func blockedRecipients(of finding: ClusterFinding) -> [String] {
+  package func blockedRecipients(of finding: ClusterFinding) -> [String] {
     guard finding.check == "notices" else { return [] }
     return notificationStatistics.blocked.map(\.recipient).filter {
       notificationState.route(to: $0) == finding.subject
@@ -162,5 +162,31 @@ extension StateMachine {
       id: finding.key, finding: finding.message, nextStep: finding.nextStep,
       severe: finding.isSevere)
     return notification
+  }
+
+  /// Checks the jobs whose alerts a recipient has not received. O(the recipient's notifications).
+  mutating func escalateAlerts(of recipient: String, _ output: inout ApplyOutput) {
+    guard hasDeliveryFinding(recipient),
+      let outbox = notificationState.outboxes.byRecipient[recipient]
+    else { return }
+    let serials: [UInt64] = outbox.sending + outbox.waiting.values + outbox.rejected.values
+    let ids = serials.compactMap {
+      RecordID(text: notificationState.outboxes.notifications[$0]?.jobId ?? "")
+    }
+    checkSoon(sources: ids.filter { notificationState.incidents.sources[$0] != nil }, &output)
+  }
+
+  /// Waiting for the finding gives the first retries time to succeed.
+  package func hasDeliveryFinding(_ recipient: String) -> Bool {
+    let id = IncidentID("notices/\(notificationState.route(to: recipient))")
+    return notificationState.incidents.openFindings[id.findingID] != nil
+  }
+
+  /// Remembers a run that a user has started, because a live execution does not store its origin.
+  mutating func noteManualRun(_ run: RecordID, of job: Int32, _ output: inout ApplyOutput) {
+    guard notifyPolicy(of: job) != nil else { return }
+    var watch = notificationState.watches[jobs[job: job].id]
+    watch.manualRuns = Array((watch.manualRuns + [run]).suffix(JobHistory.maxRuns))
+    notificationState.watches.set(watch, of: jobs[job: job].id, &output)
   }
 }

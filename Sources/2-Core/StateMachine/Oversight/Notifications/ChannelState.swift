@@ -1,10 +1,11 @@
-import Messages
-import Units
+package import Definitions
+package import Messages
+package import Units
 
 /// A notification channel, stored as its protobuf message.
-struct ChannelState: StoredResource {
-  static let keyKind = Keys.Kind.noticeChannel
-  static let kind = Refusal.ResourceKind.noticeChannel
+package struct ChannelState: StoredResource {
+  package static let keyKind = Keys.Kind.noticeChannel
+  package static let kind = Refusal.ResourceKind.noticeChannel
   static let maxCount = 200
   private static let maxModules = 64
   private static let maxHeaders = 16
@@ -14,24 +15,24 @@ struct ChannelState: StoredResource {
     "modules", "on", "headers", "header_secrets", "body_template", "separate",
   ]
 
-  var id = RecordID.none
-  var message = NoticeChannel()
+  package var id = RecordID.none
+  package var message = NoticeChannel()
 
-  var name: String { message.name }
-  var version: UInt64 { message.version }
+  package var name: String { message.name }
+  package var version: UInt64 { message.version }
 
-  init() {}
+  package init() {}
 
-  init?(_ id: RecordID, _ bytes: Bytes) {
+  package init?(_ id: RecordID, _ bytes: Bytes) {
     guard let message = try? NoticeChannel(decoding: bytes) else { return nil }
     self.id = id
     self.message = message
   }
 
-  func encoded() -> Bytes { message.encoded() }
+  package func encoded() -> Bytes { message.encoded() }
 
   /// Updates the fields in `mask`, and validates the result. An empty mask replaces all fields.
-  mutating func merge(_ new: NoticeChannel, mask: [String]) throws(Refusal) {
+  package mutating func merge(_ new: NoticeChannel, mask: [String]) throws(Refusal) {
     for path in mask.isEmpty ? Self.fields : mask {
       guard Self.fields.contains(path) else { throw .notUpdatable(.noticeChannel, path: path) }
       switch path {

@@ -1,3 +1,4 @@
+package import Definitions
 public import Messages
 public import Units
 
@@ -8,7 +9,7 @@ extension NoticeSettings {
     "heartbeat_url", "heartbeat_url_secret", "heartbeat_interval", "operators", "weekly_summary",
   ]
 
-  var window: TimeSpan { digestWindow ?? .minutes(1) }
+  package var window: TimeSpan { digestWindow ?? .minutes(1) }
 
   public var heartbeatPeriod: TimeSpan { heartbeatInterval ?? .minutes(1) }
 
@@ -21,7 +22,9 @@ extension NoticeSettings {
 
   /// Updates the fields in `mask`, and validates the result. An empty mask replaces all fields.
   /// `Services` checks the syntax of URLs and hosts.
-  mutating func merge(_ new: NoticeSettings, mask: [String], at version: UInt32) throws(Refusal) {
+  package mutating func merge(_ new: NoticeSettings, mask: [String], at version: UInt32)
+    throws(Refusal)
+  {
     let fields = Self.fields + (version.follows(.reachableRecipients) ? ["no_operators"] : [])
     let (heartbeat, hadNoOperators) = ((heartbeatUrl, heartbeatUrlSecret), noOperators)
     for path in mask.isEmpty ? fields : mask {

@@ -1,3 +1,4 @@
+import Definitions
 public import Messages
 public import Units
 
@@ -25,6 +26,20 @@ public struct SealNotificationsCommand: Hashable, Sendable {
     public var changes: ExecutionChanges?
     /// The next step, if the usual one would be refused.
     public var nextStep = ""
+
+    package init(
+      execution: String, attempt: UInt32, waitReason: String = "", log: Bytes = [],
+      logPart: SealNotificationsCommand.LogPart = LogPart.end, changes: ExecutionChanges? = nil,
+      nextStep: String = ""
+    ) {
+      self.execution = execution
+      self.attempt = attempt
+      self.waitReason = waitReason
+      self.log = log
+      self.logPart = logPart
+      self.changes = changes
+      self.nextStep = nextStep
+    }
   }
 
   /// The parts of a job's definition that a message shows. Secrets in these texts are masked.
@@ -40,22 +55,36 @@ public struct SealNotificationsCommand: Hashable, Sendable {
     public var isEdited = false
     /// What remains to be done after a recovery.
     public var nextStep = ""
+
+    package init(
+      job: String, command: String = "", handler: String = "", user: String = "",
+      description: String = "", zone: String = "", isEdited: Bool = false, nextStep: String = ""
+    ) {
+      self.job = job
+      self.command = command
+      self.handler = handler
+      self.user = user
+      self.description = description
+      self.zone = zone
+      self.isEdited = isEdited
+      self.nextStep = nextStep
+    }
   }
 
   public static let maxDetails = 10
-  static let maxJobs = 20
+  package static let maxJobs = 20
 
   public var recipient: String
   public var consoleURL = ""
   public var details: [Detail] = []
 
   /// The serial number of the only notification to seal, or 0 for a digest.
-  var single: UInt64 = 0
+  package var single: UInt64 = 0
   public var jobs: [JobDetail] = []
   /// The newest notification for which the leader has gathered details, or 0 for any.
-  var lastPlanned: UInt64 = 0
+  package var lastPlanned: UInt64 = 0
 
-  init(recipient: String) { self.recipient = recipient }
+  package init(recipient: String) { self.recipient = recipient }
 
   public func encoded() -> Bytes {
     var record = RecordWriter()

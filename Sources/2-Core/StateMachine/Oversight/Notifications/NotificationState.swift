@@ -1,42 +1,45 @@
-import Messages
+import Definitions
+package import Messages
 import Units
 
 /// The replicated state of notifications. A cluster that does not use notifications stores no
 /// records for them.
-struct NotificationState: Sendable {
+package struct NotificationState: Sendable {
   /// The settings. Call `indexSubscriptions` after changing their operators.
-  var settings = NoticeSettings(version: 1)
+  package var settings = NoticeSettings(version: 1)
   /// The channels. Call `indexSubscriptions` after changing them.
-  var channels = ResourceTable<ChannelState>()
-  var silences = SilenceTable()
-  var incidents = IncidentTable()
-  var watchdog = WatchdogTable()
-  var watches = WatchTable()
-  var outboxes = OutboxTable()
+  package var channels = ResourceTable<ChannelState>()
+  package var silences = SilenceTable()
+  package var incidents = IncidentTable()
+  package var watchdog = WatchdogTable()
+  package var watches = WatchTable()
+  package var outboxes = OutboxTable()
   /// The events of the current entry. They are published at its end, so that they cannot use up
   /// record ids that a command relies on.
   var events: [(event: NewEvent, origin: EventOrigin)] = []
 
   /// Whether there are operators, so that the alerts of every job reach somebody.
-  private(set) var coversAllJobs = false
+  package private(set) var coversAllJobs = false
   private var heardModules: Set<String> = []
 
   var hasSubscriptions: Bool { coversAllJobs || !heardModules.isEmpty }
 
-  func isSubscribed(to module: String) -> Bool { coversAllJobs || heardModules.contains(module) }
+  package func isSubscribed(to module: String) -> Bool {
+    coversAllJobs || heardModules.contains(module)
+  }
 
   mutating func indexSubscriptions() {
     coversAllJobs = !settings.operators.isEmpty || channels.all.contains { $0.message.allJobs }
     heardModules = Set(channels.all.flatMap(\.message.modules))
   }
 
-  func channel(named name: String) -> NoticeChannel? {
+  package func channel(named name: String) -> NoticeChannel? {
     channels.index(named: name).map { channels[$0].message }
   }
 
   /// Returns the recipients, sorted and without duplicates. An email channel is expanded to its
   /// addresses.
-  func recipients(
+  package func recipients(
     of policy: NotifyPolicy, module: String, wants: ([NotifyPolicy.Kind]) -> Bool
   ) -> [String] {
     var names = wants(policy.on) ? policy.to : []
@@ -53,26 +56,28 @@ struct NotificationState: Sendable {
   }
 
   /// The recipients of the cluster's own problems.
-  var operators: [String] {
+  package var operators: [String] {
     let subscribed = channels.all.filter {
       $0.message.allJobs && (settings.operators.isEmpty || $0.message.on.contains(.cluster))
     }
     return expand(settings.operators + subscribed.map(\.name))
   }
 
-  var operatorsAndChannels: [String] { expand(settings.operators + channels.all.map(\.name)) }
+  package var operatorsAndChannels: [String] {
+    expand(settings.operators + channels.all.map(\.name))
+  }
 
   /// A failure of delivery is severe if no operator can be reached. Every channel is then notified.
-  func recipients(of finding: ClusterFinding) -> [String] {
+  package func recipients(of finding: ClusterFinding) -> [String] {
     finding.check == "notices" && finding.isSevere ? operatorsAndChannels : operators
   }
 
   /// Returns whether the recipient of an outbox is reached through the mail server.
-  func isMail(_ recipient: String) -> Bool { channels.index(named: recipient) == nil }
+  package func isMail(_ recipient: String) -> Bool { channels.index(named: recipient) == nil }
 
   /// Returns the subject of the finding about a recipient's undelivered notifications. All email goes
   /// through one server, so its failure is one finding, which has no subject.
-  func route(to recipient: String) -> String { isMail(recipient) ? "" : recipient }
+  package func route(to recipient: String) -> String { isMail(recipient) ? "" : recipient }
 
   private func expand(_ names: [String]) -> [String] {
     let expanded = names.flatMap { name -> [String] in

@@ -1,11 +1,12 @@
+import Definitions
 import Messages
-import Units
+package import Units
 
 /// The undelivered notifications of one recipient. Sending one message at a time keeps them in order.
-struct Outbox: Sendable {
+package struct Outbox: Sendable {
   /// Waiting notifications with the same key are folded into one.
-  struct FoldKey: Hashable, Sendable {
-    var job: String
+  package struct FoldKey: Hashable, Sendable {
+    package var job: String
     var kind: Int32
     /// Set only for OUTPUT, because the output of one run does not replace that of another, and for
     /// SUMMARY, which also gets a message of its own.
@@ -23,7 +24,7 @@ struct Outbox: Sendable {
       }
     }
 
-    var isOutput: Bool { !run.isEmpty }
+    package var isOutput: Bool { !run.isEmpty }
   }
 
   /// The notifications of a larger incident are folded into a sample of its jobs, so that they fit in one
@@ -42,23 +43,23 @@ struct Outbox: Sendable {
   var rested = Instant.epoch
 
   /// The id of the message being sent, or empty if there is none.
-  var messageID = ""
+  package var messageID = ""
   /// When the first notification of that message arrived.
   var messageSince = Instant.epoch
-  var tries: UInt32 = 0
-  var lastError = ""
+  package var tries: UInt32 = 0
+  package var lastError = ""
   var nextTry = Instant.epoch
   /// Whether the receiver has rejected the full message, so that it is now sent in short form.
-  var isShortened = false
+  package var isShortened = false
 
   // The following fields are loaded from other records.
-  var seal: SealNotificationsCommand?
-  var waiting: [FoldKey: UInt64] = [:]
+  package var seal: SealNotificationsCommand?
+  package var waiting: [FoldKey: UInt64] = [:]
   /// The serial numbers of the notifications being sent, in ascending order.
-  var sending: [UInt64] = []
+  package var sending: [UInt64] = []
   /// The notifications that were set aside after the receiver rejected them. They do not delay
   /// other notifications.
-  var rejected: [FoldKey: UInt64] = [:]
+  package var rejected: [FoldKey: UInt64] = [:]
 
   init() {}
 
@@ -66,7 +67,7 @@ struct Outbox: Sendable {
   var oldestArrival: Instant { sending.isEmpty ? firstArrival : messageSince }
 
   /// The waiting notifications that a digest may contain, oldest first. Each OUTPUT gets its own message.
-  var waitingAlerts: [UInt64] { waiting.filter { !$0.key.isOutput }.values.sorted() }
+  package var waitingAlerts: [UInt64] { waiting.filter { !$0.key.isOutput }.values.sorted() }
 
   /// Returns when the leader must next seal or send a message, or nil if there is nothing to send.
   ///
@@ -80,7 +81,7 @@ struct Outbox: Sendable {
 
   /// Returns when the waiting alerts have been collected for long enough, and the rate limit allows
   /// another digest.
-  func digestTime(window: TimeSpan) -> Instant {
+  package func digestTime(window: TimeSpan) -> Instant {
     let gathered = min(lastArrival + Outbox.quietTime, firstArrival + window)
     return max(gathered, rested - .microseconds(window.microseconds * (Outbox.burst - 1)))
   }

@@ -1,11 +1,12 @@
-import Messages
+import Definitions
+package import Messages
 import Units
 
 /// The notifications, keyed by serial number, and the outboxes that hold the undelivered ones. When
 /// a limit is reached, notifications are folded together: details are lost, but the total count is
 /// preserved.
-struct OutboxTable: Sendable {
-  static let maxPerMessage = 1_000
+package struct OutboxTable: Sendable {
+  package static let maxPerMessage = 1_000
   static let maxWaitingPerRecipient = 2_000
   /// Beyond this limit, a job's newest waiting OUTPUT notification is folded into the next one.
   static let maxOutputsPerJob = 100
@@ -20,9 +21,9 @@ struct OutboxTable: Sendable {
   /// listed, but never sent.
   static let otherRecipients = "(others)"
 
-  private(set) var notifications: [UInt64: JobNotice] = [:]
+  package private(set) var notifications: [UInt64: JobNotice] = [:]
   /// The outbox of each recipient. Recipients are ASCII, so they sort in byte order.
-  private(set) var byRecipient: [String: Outbox] = [:]
+  package private(set) var byRecipient: [String: Outbox] = [:]
   /// The delivered, discarded and superseded notifications, ordered by end time.
   private var ended = TimerHeap()
   private(set) var lastSerial: UInt64 = 0

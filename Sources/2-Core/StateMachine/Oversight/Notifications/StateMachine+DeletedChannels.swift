@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 
 /// Remembers the channels that were deleted while in use. Their names would otherwise be mistaken for
@@ -7,7 +8,7 @@ extension StateMachine {
   private static let maxDeletedChannels = 1_000
 
   /// Returns the names of the first jobs that list a recipient. O(jobs).
-  func jobNames(notifying recipient: String, maxCount: Int) -> [String] {
+  package func jobNames(notifying recipient: String, maxCount: Int) -> [String] {
     var names: [String] = []
     for job in jobs.order where names.count < maxCount {
       let listed = jobs[version: jobs[job: job].current].definition.policy.notify?.to

@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -172,7 +173,7 @@ extension StateMachine {
     return .success([])
   }
 
-  func sendsSeparately(to recipient: String) -> Bool {
+  package func sendsSeparately(to recipient: String) -> Bool {
     notificationState.channel(named: recipient)?.sendsSeparately ?? false
   }
 

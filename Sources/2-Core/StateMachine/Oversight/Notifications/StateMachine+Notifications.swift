@@ -1,12 +1,13 @@
-import Messages
-import Units
+import Definitions
+package import Messages
+package import Units
 
 /// Queues notifications and publishes their events. `Health` decides when an alert begins and ends.
 extension StateMachine {
   /// Returns the job's notification policy, or nil if neither the job nor any channel requests
   /// notifications for it. This is called for every execution, so it must be fast.
   @inline(__always)
-  func notifyPolicy(of job: Int32) -> NotifyPolicy? {
+  package func notifyPolicy(of job: Int32) -> NotifyPolicy? {
     let current = jobs[job: job].current
     if let policy = jobs[version: current].definition.policy.notify { return policy }
     guard notificationState.hasSubscriptions, !isOneOff(job: job) else { return nil }
@@ -46,7 +47,7 @@ extension StateMachine {
     }
   }
 
-  func host(ofSession session: RecordID) -> String {
+  package func host(ofSession session: RecordID) -> String {
     sessions.index(of: session).map { sessions[$0].hostLabel } ?? ""
   }
 
@@ -61,6 +62,7 @@ extension StateMachine {
   ) {
     guard let policy = notifyPolicy(of: job) else { return }
     var notification = notification
+    let execution = execution.map(RunReference.init)
     address(&notification, from: job, execution)
     let recipients = recipients(of: job, policy) { kinds in
       guard kinds.contains(notification.kind) else { return kinds.includes(notification.kind) }
@@ -73,7 +75,9 @@ extension StateMachine {
     if notification.kind != .approvalWanted { addEvent(for: notification, execution) }
   }
 
-  func recipients(of job: Int32, _ policy: NotifyPolicy, wants: ([NotifyPolicy.Kind]) -> Bool)
+  package func recipients(
+    of job: Int32, _ policy: NotifyPolicy, wants: ([NotifyPolicy.Kind]) -> Bool
+  )
     -> [String]
   {
     let module = jobs[version: jobs[job: job].current].definition.module
@@ -81,7 +85,9 @@ extension StateMachine {
   }
 
   /// Fills in the job, the execution and the time that a notification is about.
-  func address(_ notification: inout JobNotice, from job: Int32, _ execution: LiveExecution?) {
+  package func address(
+    _ notification: inout JobNotice, from job: Int32, _ execution: RunReference?
+  ) {
     notification.job = jobs[job: job].name
     notification.jobId = jobs[job: job].id.text
     notification.module = jobs[version: jobs[job: job].current].definition.module
@@ -91,7 +97,7 @@ extension StateMachine {
     notification.lastSuccessTime = Rendering.time(jobs[job: job].counts.statistics.lastSuccess.time)
   }
 
-  mutating func addEvent(for notification: JobNotice, _ execution: LiveExecution?) {
+  mutating func addEvent(for notification: JobNotice, _ execution: RunReference?) {
     var text = JSONText()
     text.member("job", notification.job)
     if let execution { text.member("execution", execution.id) }
@@ -112,7 +118,7 @@ extension StateMachine {
     let origin = EventOrigin(
       cause: execution?.id ?? .none, root: execution?.root ?? .none,
       execution: execution?.id ?? .none, chain: execution?.chain ?? [],
-      source: StateMachine.systemSource, scheduled: execution?.scheduledTime)
+      source: StateMachine.systemSource, scheduled: execution?.scheduled)
     notificationState.events.append((event, origin))
   }
 

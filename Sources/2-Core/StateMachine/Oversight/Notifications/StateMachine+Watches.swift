@@ -1,5 +1,6 @@
+import Definitions
 import Messages
-import Units
+package import Units
 
 /// Detects the problems that arise as time passes. A job has one timer, however many of its
 /// executions are waiting. The timer may fire early but never late: each check computes what is due
@@ -112,12 +113,19 @@ extension StateMachine {
     guard version.follows(settled: .jobHealth) else {
       return checkWatchUpToVersion9(of: job, policy, &output)
     }
-    checkHealth(of: job, policy, &output)
+    if version.follows(.leaderJudgesHealth) {
+      var watch = notificationState.watches[id]
+      watch.nextCheck = .distantFuture
+      notificationState.watches.set(watch, of: id, &output)
+    }
+    review(job, policy, &output)
   }
 
   /// Returns the start of the period within which a success is expected, or nil if that period has
   /// run out while a user has the job stopped.
-  func successExpectedSince(of job: Int32, within limit: TimeSpan, at now: Instant) -> Instant? {
+  package func successExpectedSince(of job: Int32, within limit: TimeSpan, at now: Instant)
+    -> Instant?
+  {
     let (watch, queue) = (
       notificationState.watches[jobs[job: job].id], jobs[version: jobs[job: job].current].queue
     )
@@ -135,7 +143,7 @@ extension StateMachine {
   }
 
   /// Returns the job's first ready execution in each group and priority.
-  func firstInLines(of job: Int32) -> [Int32] {
+  package func firstInLines(of job: Int32) -> [Int32] {
     var slots: [Int32] = []
     for group in jobs[job: job].versions.flatMap({ jobs[version: $0].allGroups }) {
       for priority in UInt8(1)...9 {
@@ -160,14 +168,14 @@ extension StateMachine {
   }
 
   /// Returns when the job's executions in a queue were last allowed to start again.
-  func lastResumption(of job: Int32, in queue: Int32) -> Instant {
+  package func lastResumption(of job: Int32, in queue: Int32) -> Instant {
     let thawed = lastResumption(of: queue) { covers($0, job: job) || covers($0, queue: queue) }
     let window = windows.plans[queues[queue].name]?.computed ?? .epoch
     return max(notificationState.watches[jobs[job: job].id].enabled, thawed, window)
   }
 
   /// Returns whether a user has deliberately kept the job from starting.
-  func isStopped(_ job: Int32, in queue: Int32) -> Bool {
+  package func isStopped(_ job: Int32, in queue: Int32) -> Bool {
     heldSince != nil || freezes.stopsQueues || queues[queue].isPaused
       || queues[queue].isFrozen || jobs[job: job].isFrozen
       || jobs[job: job].deletion != .none
@@ -184,7 +192,7 @@ extension StateMachine {
       }
   }
 
-  func scheduleIndexes(of job: Int32) -> [Int] {
+  package func scheduleIndexes(of job: Int32) -> [Int] {
     jobs[job: job].schedules.prefix(StateMachine.maxWatchedSchedules).compactMap(
       schedules.index(of:))
   }

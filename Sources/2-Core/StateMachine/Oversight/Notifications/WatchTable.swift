@@ -1,20 +1,21 @@
-import Messages
-import Units
+import Definitions
+package import Messages
+package import Units
 
 /// The state of a job's health beyond its statistics: past problems, the alerts that have been
 /// announced, and when to check again.
-struct JobWatch: Hashable, Sendable {
+package struct JobWatch: Hashable, Sendable {
   struct Notified: Hashable, Sendable {
     var kind: NotifyPolicy.Kind
     var recipient: String
   }
 
   /// The alerts that have been announced and have not ended, in the order of their announcement.
-  var alerts: [NotifyPolicy.Kind] = []
+  package var alerts: [NotifyPolicy.Kind] = []
   /// The earliest start of the period within which a success is expected.
-  var expectedSince = Instant.epoch
+  package var expectedSince = Instant.epoch
   /// When the job or its module was last enabled.
-  var enabled = Instant.epoch
+  package var enabled = Instant.epoch
   var nextCheck = Instant.distantFuture
 
   /// The recipients who have been notified of each of `alerts`. Only machine version 10 sets it.
@@ -24,13 +25,17 @@ struct JobWatch: Hashable, Sendable {
   var lapsed: [NotifyPolicy.Kind] = []
   /// When the last notification of a new problem, or the last reminder, was sent.
   var lastNotified = Instant.epoch
-  var failure: LastFailure?
+  package var failure: LastFailure?
   var misses: [MissedRuns] = []
   var failedPart: PartFailure?
   /// The most recent runs that a user has started.
-  var manualRuns: [RecordID] = []
+  package var manualRuns: [RecordID] = []
   /// The schedule of each recent failure that no success of that schedule has followed.
   var failedSchedules: [RecordID] = []
+  /// The reviews that the leader has yet to answer, oldest first.
+  package var reviews: [HealthReview] = []
+
+  var hasAlerts: Bool { !alerts.isEmpty || !lapsed.isEmpty }
 
   /// Ends an alert, so that its problem is announced again if it returns.
   mutating func lapse(_ kind: NotifyPolicy.Kind) {
@@ -58,8 +63,10 @@ struct JobWatch: Hashable, Sendable {
     for item in misses { item.write(to: &record) }
     record.id(failedPart?.parent ?? .none)
     failedPart?.failure.write(to: &record)
-    if !(manualRuns + failedSchedules).isEmpty { record.numbers(manualRuns.map(\.rawValue)) }
-    if !failedSchedules.isEmpty { record.numbers(failedSchedules.map(\.rawValue)) }
+    let hasTail = !failedSchedules.isEmpty || !reviews.isEmpty
+    if hasTail || !manualRuns.isEmpty { record.numbers(manualRuns.map(\.rawValue)) }
+    if hasTail { record.numbers(failedSchedules.map(\.rawValue)) }
+    for review in reviews { review.write(to: &record) }
     return record.bytes
   }
 
@@ -81,13 +88,16 @@ struct JobWatch: Hashable, Sendable {
     }
     if !record.isAtEnd { watch.manualRuns = record.numbers().map { RecordID($0) } }
     if !record.isAtEnd { watch.failedSchedules = record.numbers().map { RecordID($0) } }
+    while !record.isAtEnd, !record.isDamaged { watch.reviews.append(HealthReview(from: &record)) }
     return watch
   }
 }
 
 /// The watches of jobs, and their timers. A finding about the cluster has a watch with only a timer.
-struct WatchTable: Sendable {
+package struct WatchTable: Sendable {
   private var watches: [RecordID: JobWatch] = [:]
+  /// The jobs that have reviews.
+  package private(set) var unreviewed: Set<RecordID> = []
   /// The timers for `nextCheck`. The first item is never stale.
   private(set) var checks = TimerHeap()
   /// The times at which running attempts reach `longer_than`, up to machine version 9. The loader
@@ -97,11 +107,11 @@ struct WatchTable: Sendable {
   /// handle any item twice.
   private(set) var lastOverrun = TimerHeap.Item(when: .epoch, id: .none, slot: 0)
   /// When the hold after a restore ended.
-  private(set) var released = Instant.epoch
+  package private(set) var released = Instant.epoch
 
   var isEmpty: Bool { watches.isEmpty }
 
-  subscript(job: RecordID) -> JobWatch { watches[job] ?? JobWatch() }
+  package subscript(job: RecordID) -> JobWatch { watches[job] ?? JobWatch() }
 
   /// Stores a job's watch. An empty watch has no record.
   mutating func set(_ watch: JobWatch, of job: RecordID, _ output: inout ApplyOutput) {
@@ -116,6 +126,7 @@ struct WatchTable: Sendable {
       checks.insert(watch.nextCheck, job, 0)
     }
     watches[job] = watch == JobWatch() ? nil : watch
+    if watch.reviews.isEmpty { unreviewed.remove(job) } else { unreviewed.insert(job) }
     if checks.needsRebuild(live: watches.count) {
       checks = TimerHeap()
       for (job, watch) in watches.sorted(by: { $0.key < $1.key })

@@ -1,26 +1,27 @@
-import Units
+package import Definitions
+package import Units
 
 /// A silence of a job or a host.
-struct SilenceState: StoredResource {
-  static let keyKind = Keys.Kind.silence
-  static let kind = Refusal.ResourceKind.silence
+package struct SilenceState: StoredResource {
+  package static let keyKind = Keys.Kind.silence
+  package static let kind = Refusal.ResourceKind.silence
 
-  var id = RecordID.none
+  package var id = RecordID.none
   /// The silenced job, or `none` for the silence of a host.
-  var job = RecordID.none
-  var host = ""
+  package var job = RecordID.none
+  package var host = ""
   var start = Instant.epoch
-  var end = Instant.epoch
-  var note = ""
-  var creator = ""
+  package var end = Instant.epoch
+  package var note = ""
+  package var creator = ""
 
   /// Identifies the job or host, each of which has at most one silence.
-  var name: String { job == .none ? "host \(HostTable.key(host))" : job.text }
-  var version: UInt64 { 1 }
+  package var name: String { job == .none ? "host \(HostTable.key(host))" : job.text }
+  package var version: UInt64 { 1 }
 }
 
 extension SilenceState {
-  init?(_ id: RecordID, _ bytes: Bytes) {
+  package init?(_ id: RecordID, _ bytes: Bytes) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }
     self.init(
@@ -29,7 +30,7 @@ extension SilenceState {
     if record.isDamaged { return nil }
   }
 
-  func encoded() -> Bytes {
+  package func encoded() -> Bytes {
     var record = RecordWriter()
     record.byte(1)
     record.id(job)
@@ -43,21 +44,21 @@ extension SilenceState {
 }
 
 /// The silences and their timer. A lookup takes O(log n), and a removal O(n).
-struct SilenceTable: Sendable {
+package struct SilenceTable: Sendable {
   static let maxCount = 2_000
 
   private var records = ResourceTable<SilenceState>()
   private(set) var soonestEnd = Instant.distantFuture
 
   /// The silences, sorted by id.
-  var all: [SilenceState] { records.all }
+  package var all: [SilenceState] { records.all }
 
   subscript(id text: String) -> SilenceState? {
     RecordID(text: text).flatMap(records.index(of:)).map { records[$0] }
   }
 
   /// Returns the silence of the job or, if no job is given, that of the host.
-  func find(job: RecordID = .none, host: String = "") -> SilenceState? {
+  package func find(job: RecordID = .none, host: String = "") -> SilenceState? {
     guard !all.isEmpty else { return nil }
     return records.index(named: SilenceState(job: job, host: host).name).map { records[$0] }
   }

@@ -1,5 +1,6 @@
-import Messages
-import Units
+import Definitions
+package import Messages
+package import Units
 
 /// Creates, lists and ends silences. The code that sends alerts consults `silenceEnd`.
 extension StateMachine {
@@ -9,7 +10,7 @@ extension StateMachine {
   private static let maxSilenceEndsPerEntry = 8
 
   /// Returns when neither the job nor the host is silenced any longer, or nil if neither is now.
-  func silenceEnd(job: RecordID = .none, host: String = "") -> Instant? {
+  package func silenceEnd(job: RecordID = .none, host: String = "") -> Instant? {
     // A maintenance may be ended after the alerts' timers, or in a later entry. It silences until then.
     let maintenance = hosts.maintenance[host]?.until.map { max($0, time + .microseconds(1)) }
     let end = max(
@@ -43,7 +44,7 @@ extension StateMachine {
       notificationState.silences.put(silence, &output)
       silenceChanged(job: jobs.slot(of: silence.job), host: silence.host, &output)
     }
-    return answer(output) { message(of: silence).encoded() }
+    return answer(.silence(silence), &output)
   }
 
   mutating func deleteSilence(
@@ -89,29 +90,7 @@ extension StateMachine {
 
   // MARK: Queries
 
-  /// Every viewer sees the silences of hosts, because they may hide alerts about the viewer's jobs.
-  func listSilences(_ request: ListSilencesRequest, _ visibility: Visibility) throws(Failure)
-    -> QueryStep
-  {
-    let page = try Page(
-      of: "silences", request.pageSize, request.pageToken, "", "", fields: [],
-      path: "\(request.job) \(request.host)")
-    let job = jobs.slot(nameOrID: request.job).map { jobs[job: $0].id }
-    func isShown(_ silence: SilenceState) -> Bool {
-      guard request.job.isEmpty || job == silence.job,
-        request.host.isEmpty || request.host == silence.host
-      else { return false }
-      return silence.end > time && (silence.job == .none || visibility.shows(job: silence.job))
-    }
-    let found = page.select(
-      notificationState.silences.all, key: { $0.id.rawValue }, isShown: isShown,
-      { message(of: $0) },
-      { _, _ in .none })
-    return .answer(
-      ListSilencesResponse(silences: found.messages, nextPageToken: found.token).encoded())
-  }
-
-  private func message(of silence: SilenceState) -> Silence {
+  package func message(of silence: SilenceState) -> Silence {
     Silence(
       id: Rendering.text(silence.id), job: jobs.directory.target(of: silence.job).name,
       host: silence.host, untilTime: silence.end, note: silence.note, createTime: silence.start,

@@ -1,16 +1,17 @@
-import Messages
-import Units
+package import Definitions
+package import Messages
+package import Units
 
 /// A job's most recent runs and daily statistics, which are kept after retention has removed the
 /// executions.
-struct JobHistory: Sendable, Hashable {
-  struct Run: Sendable, Hashable {
-    var execution: RecordID
-    var state: ExecutionState
-    var ended: Instant
-    var duration: TimeSpan
+package struct JobHistory: Sendable, Hashable {
+  package struct Run: Sendable, Hashable {
+    package var execution: RecordID
+    package var state: ExecutionState
+    package var ended: Instant
+    package var duration: TimeSpan
 
-    var message: JobSummary.Run {
+    package var message: JobSummary.Run {
       JobSummary.Run(
         execution: execution.text, state: Rendering.state(state), endTime: ended,
         duration: duration > .zero || state == .completed ? duration : nil)
@@ -18,12 +19,12 @@ struct JobHistory: Sendable, Hashable {
   }
 
   /// The most recent runs, oldest first.
-  private(set) var runs: [Run] = []
+  package private(set) var runs: [Run] = []
   /// The number of failures since the last success.
-  private(set) var failures: UInt64 = 0
+  package private(set) var failures: UInt64 = 0
   private(set) var firstFailure = Instant.epoch
   /// The most recent day. It is written as a separate record when an execution ends on a later day.
-  private(set) var lastDay = JobDay()
+  package private(set) var lastDay = JobDay()
   /// A bit set of the days that have a separate record.
   private var storedDays: UInt64 = 0
 

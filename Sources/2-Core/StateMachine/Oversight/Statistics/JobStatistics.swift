@@ -1,22 +1,23 @@
-import Messages
-import Units
+import Definitions
+package import Messages
+package import Units
 
 /// Statistics on a job's recent executions.
-struct JobStatistics: Sendable, Hashable {
-  struct End: Sendable, Hashable {
-    var execution = RecordID.none
-    var time = Instant.epoch
+package struct JobStatistics: Sendable, Hashable {
+  package struct End: Sendable, Hashable {
+    package var execution = RecordID.none
+    package var time = Instant.epoch
 
-    var message: EndedExecution? {
+    package var message: EndedExecution? {
       execution == .none ? nil : EndedExecution(execution: execution.text, endTime: time)
     }
   }
 
-  private(set) var lastSuccess = End()
-  private(set) var lastFailure = End()
-  private(set) var skipped = SkippedWork()
-  private(set) var minute = OutcomeMinute()
-  var history = JobHistory()
+  package private(set) var lastSuccess = End()
+  package private(set) var lastFailure = End()
+  package private(set) var skipped = SkippedWork()
+  package private(set) var minute = OutcomeMinute()
+  package var history = JobHistory()
   /// The durations of the most recent completed attempts, oldest first.
   private var durations: [TimeSpan] = []
 
@@ -27,17 +28,17 @@ struct JobStatistics: Sendable, Hashable {
   var isEmpty: Bool { minute.number == 0 }
 
   /// When a run last completed, even if it skipped its work.
-  var lastCompletion: Instant { max(lastSuccess.time, skipped.last.time) }
+  package var lastCompletion: Instant { max(lastSuccess.time, skipped.last.time) }
 
   /// The time of the first failure after the last success. Falls back to the last failure if there
   /// is no history.
-  var failingSince: Instant? {
+  package var failingSince: Instant? {
     if history.failures > 0 { return history.firstFailure }
     return lastFailure.time > lastCompletion ? lastFailure.time : nil
   }
 
   /// The median of the recent durations. A mean would be distorted by a single run that hung.
-  var usualDuration: TimeSpan? {
+  package var usualDuration: TimeSpan? {
     durations.isEmpty ? nil : durations.sorted()[durations.count / 2]
   }
 

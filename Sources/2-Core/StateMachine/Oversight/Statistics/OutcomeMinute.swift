@@ -1,12 +1,13 @@
-import Messages
-import Units
+package import Definitions
+package import Messages
+package import Units
 
 /// Counts the executions of one job, or of the whole cluster, that ended in one minute. The current
 /// minute is kept in memory, and is written as a separate record when an execution ends in a later
 /// minute.
-struct OutcomeMinute: Sendable, Hashable {
+package struct OutcomeMinute: Sendable, Hashable {
   /// The minute, counted in minutes since the epoch. It is 0 until an execution has ended.
-  private(set) var number: UInt64 = 0
+  package private(set) var number: UInt64 = 0
   private var completed: UInt64 = 0
   private var failed: UInt64 = 0
   private var timeout: UInt64 = 0
@@ -18,10 +19,10 @@ struct OutcomeMinute: Sendable, Hashable {
 
   init() {}
 
-  static func number(of time: Instant) -> UInt64 { UInt64(max(0, time.seconds)) / 60 }
+  package static func number(of time: Instant) -> UInt64 { UInt64(max(0, time.seconds)) / 60 }
 
   /// Returns the oldest minute that is still kept at `time`.
-  static func oldest(at time: Instant) -> UInt64 { max(number(of: time), kept) - kept }
+  package static func oldest(at time: Instant) -> UInt64 { max(number(of: time), kept) - kept }
 
   /// Counts an ended execution, and stores the previous minute if that minute is over.
   /// - Parameter job: `none` for the whole cluster.
@@ -63,7 +64,7 @@ struct OutcomeMinute: Sendable, Hashable {
     record.number(expired)
   }
 
-  init(from record: inout RecordReader) {
+  package init(from record: inout RecordReader) {
     number = record.number()
     completed = record.number()
     failed = record.number()
@@ -72,7 +73,7 @@ struct OutcomeMinute: Sendable, Hashable {
     expired = record.number()
   }
 
-  var message: ListOutcomesResponse.Minute {
+  package var message: ListOutcomesResponse.Minute {
     ListOutcomesResponse.Minute(
       startTime: Instant(seconds: Int64(clamping: number) * 60), completed: completed,
       failed: failed, timeout: timeout, cancelled: cancelled, expired: expired)

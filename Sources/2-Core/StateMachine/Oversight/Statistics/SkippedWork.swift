@@ -1,4 +1,5 @@
-import Units
+import Definitions
+package import Units
 
 /// The runs since a job's last success that completed without doing their work, such as those of an
 /// imported timer whose condition is not met.
@@ -7,9 +8,9 @@ public struct SkippedWork: Sendable, Hashable {
   /// treat it as an ordinary result, so the same command works with all of them.
   public static let result = #"{"carillon":"skipped"}"#
 
-  var count: UInt64 = 0
-  var since = Instant.epoch
-  var last = JobStatistics.End()
+  package var count: UInt64 = 0
+  package var since = Instant.epoch
+  package var last = JobStatistics.End()
 
   static func isReported(by ended: FinishedExecution) -> Bool {
     ended.resultSize == result.utf8.count && ended.state == .completed

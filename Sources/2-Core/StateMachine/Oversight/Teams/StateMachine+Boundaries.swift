@@ -1,5 +1,6 @@
-import Messages
-import Units
+package import Definitions
+package import Messages
+package import Units
 
 /// Decides what the jobs of a module may use, whoever defines or starts them (decision 0088).
 ///
@@ -7,7 +8,7 @@ import Units
 /// use nothing that a team owns. All other jobs are the cluster's own, and may use everything.
 extension StateMachine {
   @inline(__always)
-  var hasTeams: Bool { !access.teams.isEmpty }
+  package var hasTeams: Bool { !access.teams.isEmpty }
 
   func permits(_ effect: JobEffect, in module: String) -> Bool {
     guard hasTeams else { return true }
@@ -33,7 +34,7 @@ extension StateMachine {
     }
   }
 
-  func check(_ effects: [JobEffect], in module: String) throws(Refusal) {
+  package func check(_ effects: [JobEffect], in module: String) throws(Refusal) {
     guard let effect = effects.first(where: { !permits($0, in: module) }) else { return }
     let team = access.teams.owner(of: module)
     throw .team(TeamRefusal(team == nil ? .ownedByTeam : .notGiven, team ?? module, effect))
@@ -52,22 +53,22 @@ extension StateMachine {
   }
 
   /// A channel belongs to teams if it is subscribed to their modules, and to nothing else.
-  func teams(of channel: NoticeChannel) -> [String] {
+  package func teams(of channel: NoticeChannel) -> [String] {
     let owners = channel.modules.compactMap(access.teams.owner(of:))
     return owners.count == channel.modules.count && !channel.allJobs ? owners : []
   }
 
   /// Whether only the cluster's operators decide what the module's jobs do.
-  func isClustersOwn(_ module: String) -> Bool {
+  package func isClustersOwn(_ module: String) -> Bool {
     access.teams.owner(of: module) == nil && !access.isDelegated(module)
   }
 
-  func module(ofJob slot: Int32) -> String {
+  package func module(ofJob slot: Int32) -> String {
     jobs[version: jobs[job: slot].current].definition.module
   }
 
   /// Returns the module of an unfinished execution, if it belongs to a team.
-  func teamModule(ofLive id: RecordID) -> String? {
+  package func teamModule(ofLive id: RecordID) -> String? {
     let module = job(ofLive: id).map { jobs.directory.target(of: $0).module }
     return module.flatMap { access.teams.owner(of: $0) == nil ? nil : $0 }
   }
@@ -76,7 +77,7 @@ extension StateMachine {
 
   /// - Parameter worker: the rights of the host's worker, or nil if they are unlimited. A worker whose
   ///   role names a team serves it on any host that has not been given to others.
-  func permits(host owners: HostOwners?, worker: AccessRights?, in module: String) -> Bool {
+  package func permits(host owners: HostOwners?, worker: AccessRights?, in module: String) -> Bool {
     guard !mutations.contains(.sharesEveryHost) else { return true }
     let given = owners?.teams ?? []
     guard let team = access.teams.owner(of: module) else {
@@ -90,7 +91,7 @@ extension StateMachine {
   }
 
   @inline(__always)
-  func permits(hostOf session: borrowing SessionState, in module: String) -> Bool {
+  package func permits(hostOf session: borrowing SessionState, in module: String) -> Bool {
     !hasTeams
       || permits(
         host: access.teams.hosts[session.hostLabel],
@@ -99,7 +100,7 @@ extension StateMachine {
   }
 
   /// A worker that offers to run every bundle does not have the handlers of a team's own programs.
-  func mayHaveHandlers(_ handlers: [String], of module: String) -> Bool {
+  package func mayHaveHandlers(_ handlers: [String], of module: String) -> Bool {
     access.teams.owner(of: module).map(TeamName.library) != module || !handlers.contains("*")
       || handlers.contains { $0.utf8.starts(with: "\(module)/".utf8) }
   }

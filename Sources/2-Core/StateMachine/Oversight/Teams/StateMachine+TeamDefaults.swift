@@ -1,3 +1,4 @@
+package import Definitions
 import Messages
 import Units
 
@@ -5,7 +6,7 @@ import Units
 /// belongs to the team's module and queue, a secret to its module, and a prune to its own jobs.
 extension StateMachine {
   @inline(__always)
-  func withTeamDefaults(_ command: Invocation) throws(Refusal) -> Invocation {
+  package func withTeamDefaults(_ command: Invocation) throws(Refusal) -> Invocation {
     hasTeams && command.kind.hasTeamDefaults ? try addingTeamDefaults(to: command) : command
   }
 
@@ -92,7 +93,7 @@ extension StateMachine {
 
   /// Returns the team whose operators may manage a secret. The cluster's own secrets and the keys of
   /// hosts stay with the admins, whatever their names are.
-  func team(managingSecret name: String) -> String? {
+  package func team(managingSecret name: String) -> String? {
     guard let team = access.teams.owner(of: name), name.utf8.starts(with: "\(team)/".utf8),
       secrets[name].map({ $0.definition.isLimited(to: team) }) != false,
       ownUsers(ofSecret: name).isEmpty,

@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -81,7 +82,7 @@ extension StateMachine {
       throw .quota(.module, count: modules.modules.count)
     }
     try checkLimits(queues: [name])
-    let warnings = Rendering.warnings(aboutCreating: name, keeping: adopted, in: self)
+    let warnings = warnings(.newTeam(name, keeping: adopted), output)
     if !request.validateOnly {
       try commit(change, &output)
       _ = queue(named: name, &output)
@@ -89,7 +90,7 @@ extension StateMachine {
         _ = try applyModule(creation(of: name, validateOnly: false), command, &output)
       }
     }
-    return answer(output) { response(about: name, after: change, warnings) }
+    return answer(.createdTeam(name, change, warnings: warnings), &output)
   }
 
   mutating func updateTeam(
@@ -111,11 +112,7 @@ extension StateMachine {
       throw .team(TeamRefusal(.inUse, loss.job, loss.effect))
     }
     if !request.validateOnly { try commit(change, &output) }
-    return answer(output) {
-      let moved = Set(old.hosts).symmetricDifference(team.hosts).sorted()
-      let others = Rendering.warnings(aboutWorkersOn: moved, after: change.table, in: self)
-      return response(about: team.name, after: change, Rendering.warnings(about: losses) + others)
-    }
+    return answer(.updatedTeam(team, old: old, change, losses: losses), &output)
   }
 
   /// A team's jobs would otherwise become the cluster's own, which may use everything.
@@ -169,14 +166,14 @@ extension StateMachine {
   mutating func assignHost(_ request: AssignHostRequest, _ output: inout ApplyOutput)
     throws(Refusal) -> CommandOutcome
   {
-    let (change, warnings) = try assignment(of: request.host, to: request.owners.orEmpty)
+    let (change, warnings) = try assignment(of: request.host, to: request.owners.orEmpty, output)
     if !request.validateOnly { try commit(change, &output) }
-    let unknown = knows(host: request.host) ? [] : ["no host is named '\(request.host)' yet"]
-    return answer(output) { AssignHostResponse(warnings: unknown + warnings).encoded() }
+    return answer(.assignedHost(request.host, warnings: warnings), &output)
   }
 
-  func assignment(of host: String, to owners: HostOwners) throws(Refusal)
-    -> (change: AccessChange, warnings: [String])
+  func assignment(of host: String, to owners: HostOwners, _ output: borrowing ApplyOutput)
+    throws(Refusal)
+    -> (change: AccessChange, warnings: [Warning])
   {
     guard !owners.shared || owners.teams.isEmpty else {
       throw .exclusive("owners.shared", other: "teams")
@@ -187,10 +184,7 @@ extension StateMachine {
     var change = AccessChange(access)
     change.set(HostOwners(teams: Set(owners.teams).sorted(), shared: owners.shared), ofHost: host)
     try checkOwners(of: [host], "host", after: change)
-    let warnings =
-      Rendering.warnings(about: losses(after: change))
-      + Rendering.warnings(aboutWorkersOn: [host], after: change.table, in: self)
-    return (change, warnings + Rendering.warnings(aboutGiving: host, to: owners, in: self))
+    return (change, warnings(.assignment(host: host, owners, change), output))
   }
 
   private func checkOwners(of hosts: [String], _ field: String, after change: AccessChange)
@@ -200,8 +194,8 @@ extension StateMachine {
     guard table.count <= HostTable.maxHosts else { throw .quota(.host, count: table.count) }
     for host in hosts {
       if let refusal = Names.refuse(job: host, field) { throw refusal }
-      if let count = table[host]?.teams.count, count > AccessValidation.maxItems {
-        throw .tooMany("owners.teams", count: count, maximum: AccessValidation.maxItems)
+      if let count = table[host]?.teams.count, count > Bounds.maxAccessItems {
+        throw .tooMany("owners.teams", count: count, maximum: Bounds.maxAccessItems)
       }
     }
   }
@@ -248,14 +242,6 @@ extension StateMachine {
     // All of this is one new version.
     change.set(stored, named: team.name)
     return change
-  }
-
-  private func response(about name: String, after change: AccessChange, _ warnings: [String])
-    -> Bytes
-  {
-    var team = change.table.completed(change.table.teams.all[name] ?? Team())
-    team.warnings = warnings
-    return team.encoded()
   }
 }
 

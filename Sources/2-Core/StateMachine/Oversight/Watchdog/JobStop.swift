@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 package import Units
 
@@ -16,7 +17,7 @@ package struct JobStop: Hashable, Sendable {
   }
 
   /// After this time, a stop without an end is reported as forgotten.
-  static let usualLimit = TimeSpan.hours(7 * 24)
+  package static let usualLimit = TimeSpan.hours(7 * 24)
   /// The note of `import disable` begins with this text.
   package static let importNote = "clusterctl import disable"
 
@@ -28,6 +29,17 @@ package struct JobStop: Hashable, Sendable {
   package var isPermanent = false
 
   package var isOpenEnded: Bool { until == .distantFuture }
+
+  package init(
+    kind: JobStop.Kind, subject: String, since: Instant, until: Instant = Instant.distantFuture,
+    isPermanent: Bool = false
+  ) {
+    self.kind = kind
+    self.subject = subject
+    self.since = since
+    self.until = until
+    self.isPermanent = isPermanent
+  }
 }
 
 extension StateMachine {
@@ -44,18 +56,18 @@ extension StateMachine {
   }
 
   /// Returns whether a failing job has been stopped permanently since it last failed.
-  func isRetiredSinceFailure(_ job: Int32) -> Bool {
+  package func isRetiredSinceFailure(_ job: Int32) -> Bool {
     jobs[job: job].counts.statistics.failingSince != nil
       && isRetired(job, since: jobs[job: job].counts.statistics.lastFailure.time)
   }
 
   /// Returns whether a permanently stopped job has started a run since, for example on request.
-  func runsDespiteRetirement(_ job: Int32) -> Bool {
+  package func runsDespiteRetirement(_ job: Int32) -> Bool {
     isRetired(job) && !isRetired(job, since: jobs[job: job].counts.lastStarted)
   }
 
   /// Returns whether the job, or each of its schedules, has been stopped permanently since `start`.
-  func isRetired(_ job: Int32, since start: Instant = .epoch) -> Bool {
+  package func isRetired(_ job: Int32, since start: Instant = .epoch) -> Bool {
     let indexes: [Int?] = jobs[job: job].schedules.isEmpty ? [nil] : scheduleIndexes(of: job)
     return indexes.allSatisfy { index in
       let queue =
@@ -67,7 +79,9 @@ extension StateMachine {
 
   /// Returns the stops of a job and of one of its schedules that last beyond `start`. They are read
   /// from what operators have requested, and not from the flags that enforce them.
-  func stops(of job: Int32, schedule index: Int?, queue: Int32, after start: Instant) -> [JobStop] {
+  package func stops(of job: Int32, schedule index: Int?, queue: Int32, after start: Instant)
+    -> [JobStop]
+  {
     var found: [JobStop] = []
     func add(_ kind: JobStop.Kind, _ name: String, _ since: Instant, _ end: Instant, _ lasts: Bool)
     {

@@ -1,5 +1,6 @@
+import Definitions
 import Messages
-import Units
+package import Units
 
 /// Stores the watchdog's verdicts, and turns them into problems (decision 0063).
 extension StateMachine {
@@ -81,13 +82,13 @@ extension StateMachine {
   }
 
   /// The scheduled times up to this one cannot be judged.
-  var watchdogStart: Instant {
+  package var watchdogStart: Instant {
     max(notificationState.watchdog.since, notificationState.watches.released)
   }
 
   /// Returns the time up to which the job's runs have settled the scheduled times. The runs of one
   /// schedule do not settle the times that another one has silently passed over.
-  func lastSettlement(of job: Int32, schedule index: Int? = nil) -> Instant {
+  package func lastSettlement(of job: Int32, schedule index: Int? = nil) -> Instant {
     let ended = max(
       jobs[job: job].counts.statistics.lastCompletion,
       jobs[job: job].counts.statistics.lastFailure.time, reports[jobs[job: job].id].settled)
@@ -96,95 +97,11 @@ extension StateMachine {
     return min(ended, max(lastActivity(ofSchedule: index), triggered))
   }
 
-  func lastActivity(ofSchedule index: Int) -> Instant {
+  package func lastActivity(ofSchedule index: Int) -> Instant {
     // Later times date from before the cluster's time was set back.
     [schedules[index].skips?.newest.last, schedules[index].buffered.last?.due]
       .compactMap { $0 }.filter { $0 <= time }.reduce(schedules[index].lastFired, max)
   }
 
   // MARK: Problems
-
-  /// Adds the job's verdict and its imposed pause to the other problems that the job has.
-  func addVerdict(of job: Int32, at now: Instant, to found: inout [JobProblem]) {
-    let verdict = notificationState.watchdog[jobs[job: job].id].verdict
-    if let pause = imposedPause(of: job) {
-      guard pause.kind == .failed,
-        let index = found.firstIndex(where: { $0.reason == .lastRunFailed })
-      else { return found.append(pause) }
-      // No further run will follow, so the failure cannot wait for a threshold.
-      found[index].subject = pause.subject
-      found[index].grace = .zero
-      return
-    }
-    if let stop = verdict.stop, verdict.isStopOverdue, !verdict.hasImposedPause {
-      var problem = JobProblem(
-        reason: .stopped, since: stop.since, detail: stop.kind.rawValue, subject: stop.subject)
-      if [.jobDisabled, .importDisabled].contains(stop.kind),
-        let record = jobs[job: job].disableRecord, !record.author.isEmpty
-      {
-        problem.cause = record.author + (record.note.isEmpty ? "" : ": \(record.note)")
-      }
-      found.append(problem)
-    }
-    // A run may have ended since the leader reached its verdict.
-    if let since = verdict.staleSince, since >= jobs[job: job].counts.statistics.lastSuccess.time,
-      let limit = ownNotifyPolicy(of: job)?.successWithin
-    {
-      found.append(JobProblem(reason: .noRecentSuccess, since: since, limit: limit))
-    }
-    guard let owed = verdict.owed, owed.status != .pending,
-      owed.time > lastSettlement(of: job, schedule: scheduleIndex(of: job, owed.schedule)),
-      !found.contains(where: { $0.notifyTime <= now && $0.explains(owed.status) })
-    else { return }
-    found.append(
-      JobProblem(
-        reason: .successMissing, since: owed.time, detail: owed.status.rawValue,
-        subject: owed.schedule))
-  }
-
-  /// Returns the pause that a failed run or a repeated import has put on the job.
-  func imposedPause(of job: Int32) -> JobProblem? {
-    guard isInService(job) else {
-      guard jobs[job: job].deletion == .none, jobs[job: job].disableRecord?.isPermanent != true,
-        ownNotifyPolicy(of: job)?.ignoreDisabled != true, let name = jobReplacedByImport(job)
-      else { return nil }
-      return JobProblem(
-        reason: .pauseImposed, since: jobs[job: job].created, detail: "IMPORT", subject: name)
-    }
-    let index = scheduleIndexes(of: job).first {
-      schedules[$0].isPaused && schedules[$0].isEnabled
-        && schedules[$0].pausedBy == ScheduleState.authorOfFailurePause
-    }
-    return index.map {
-      JobProblem(
-        reason: .pauseImposed, since: schedules[$0].pausedSince, detail: "FAILURE",
-        subject: schedules[$0].name)
-    }
-  }
-}
-
-extension JobProblem {
-  /// Returns whether this problem already tells the recipients why a success is missing.
-  fileprivate func explains(_ status: WatchdogVerdict.Status) -> Bool {
-    switch reason {
-    case .runningTooLong, .runsSkipped, .workerLost, .stopFailed, .noWorker, .waitingTooLong: true
-    // It is news if an unsuccessful job no longer runs at all.
-    case .lastRunFailed, .noRecentSuccess: status != .noRun
-    default: false
-    }
-  }
-
-  /// Identifies a cause that other jobs may have too.
-  var sharedCause: String? {
-    if reason == .successMissing, detail == "NO_RUN" { return "scheduler" }
-    guard reason == .stopped else { return nil }
-    switch JobStop.Kind(rawValue: detail) {
-    case .frozen: return "freeze/\(subject)"
-    case .hostDrained: return "hosts/\(subject)"
-    case .importDisabled: return "import/\(subject)"
-    case .queuePaused: return "queue/\(subject)"
-    case .moduleDisabled: return "module/\(subject)"
-    default: return nil
-    }
-  }
 }

@@ -1,8 +1,9 @@
+import Definitions
 package import Units
 
 /// An operator's request to skip runs. The schedule's own copy shrinks as the scheduler consumes it.
 package struct SkipRequest: Hashable, Sendable {
-  var schedule: RecordID
+  package var schedule: RecordID
   /// `count` refers to the runs after this time.
   package var since: Instant
   package var count: Int
@@ -10,10 +11,10 @@ package struct SkipRequest: Hashable, Sendable {
 }
 
 /// The watchdog's replicated state. Most jobs have no record.
-struct WatchdogTable: Sendable {
-  struct Record: Hashable, Sendable {
-    var verdict = WatchdogVerdict()
-    var skips: [SkipRequest] = []
+package struct WatchdogTable: Sendable {
+  package struct Record: Hashable, Sendable {
+    package var verdict = WatchdogVerdict()
+    package var skips: [SkipRequest] = []
     /// When a schedule that owed a run was last triggered manually.
     var triggered = Instant.epoch
   }
@@ -24,7 +25,7 @@ struct WatchdogTable: Sendable {
   /// The last upgrade, rewind or change of zone data. Earlier scheduled times cannot be judged.
   private(set) var since = Instant.epoch
 
-  subscript(job: RecordID) -> Record { records[job] ?? Record() }
+  package subscript(job: RecordID) -> Record { records[job] ?? Record() }
 
   mutating func set(_ record: Record, of job: RecordID, _ output: inout ApplyOutput) {
     guard record != self[job] else { return }

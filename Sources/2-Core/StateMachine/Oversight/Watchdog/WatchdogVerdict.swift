@@ -1,3 +1,4 @@
+import Definitions
 package import Units
 
 /// The watchdog's conclusion about one job. A healthy job has the empty verdict.

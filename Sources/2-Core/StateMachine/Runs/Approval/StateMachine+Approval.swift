@@ -1,5 +1,6 @@
+import Definitions
 import Messages
-import Units
+package import Units
 
 /// An execution copies its job's approval rule when it is created, so changing the job does not
 /// release executions that are already waiting.
@@ -89,7 +90,7 @@ extension StateMachine {
     let live = executions[slot]
     let (event, origin) = approvalEvent("execution.approved", live, by: state.by)
     publish(event, origin, &output)
-    return answer(output) { Rendering.live(self, live.id).encoded() }
+    return answer(.execution(live.id), &output)
   }
 
   mutating func refuseExecution(
@@ -97,13 +98,11 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     let (slot, state) = try decide(.refused, request.execution, request.note, command)
     executions[slot].options.approval = state
-    var answered = Rendering.live(self, executions[slot].id)
-    (answered.state, answered.waiting) = (.cancelled, nil)
-    (answered.endTime, answered.endReason) = (time, "REFUSED")
+    let (before, reason) = (view(ofExecution: executions[slot].id, &output), "REFUSED")
     let (event, origin) = approvalEvent("execution.refused", executions[slot], by: state.by)
-    finish(slot, .cancelled, reason: answered.endReason, &output)
+    finish(slot, .cancelled, reason: reason, &output)
     publish(event, origin, &output)
-    return answer(output) { answered.encoded() }
+    return answer(.rejected(before: before, reason: reason), &output)
   }
 
   /// Returns the slot of the execution that awaits a decision, and its approval state after the
@@ -174,6 +173,34 @@ extension StateMachine {
     }
     return [.init(kind: .job, name: old.name, target: target(ofJob: old.name), role: .admin)]
   }
+
+  /// Refuses an approval of a plan that the execution no longer has.
+  func checkPlan(of slot: Int32, against fingerprint: String) throws(Refusal) {
+    guard !fingerprint.isEmpty,
+      PlanWalk.fingerprint(of: plannedPart(of: slot), in: self) != fingerprint
+    else { return }
+    throw .approval(ApprovalRefusal(.planChanged))
+  }
+
+  /// Selects the hosts of a run that has just been approved, because a later command of the same entry
+  /// could add a host. If the selection fails, the flow fails when it is next advanced.
+  mutating func selectApprovedHosts(of slot: Int32, _ output: inout ApplyOutput) {
+    guard version.follows(settled: .approvedPlans), let flow = flows[executions[slot].id],
+      flow.source.kind == .hosts,
+      !flow.progress.hasMembers
+    else { return }
+    var budget = StateMachine.flowWorkPerEntry
+    _ = planMembersByRules(slot, flow.source, &budget, &output)
+  }
+
+  /// Returns whether a step or a child of the execution, at any depth, is waiting for approval.
+  package func hasPartAwaitingApproval(_ id: RecordID) -> Bool {
+    flows[id]?.members.contains { member in
+      guard let slot = executions.slot(of: member.execution) else { return false }
+      return executions[slot].blocks.contains(.approval)
+        || hasPartAwaitingApproval(member.execution)
+    } ?? false
+  }
 }
 
 extension LiveExecution {
@@ -191,26 +218,5 @@ extension FinishedExecution {
       if reason.isEmpty { reason = "APPROVAL_EXPIRED" }
     }
     approval = Boxed(kept)
-  }
-}
-
-extension Rendering {
-  static func waitingForApproval(_ machine: StateMachine, _ slot: Int32) -> Waiting {
-    let state = machine.executions[slot].options.approval.orEmpty
-    let names = state.requesters.map { "'\($0)'" }.joined(separator: " and ")
-    // The principal of an issuer's user is often an opaque ID.
-    let people = state.requesters.map(machine.access.displayName).filter { !$0.isEmpty }
-    let excluded = people.count == state.requesters.count ? "the requester" : names
-    let others = state.notSelf && !names.isEmpty ? " other than \(excluded)" : ""
-    let origin = people.isEmpty ? "" : " (requested by '\(people.joined(separator: "' and '"))')"
-    let isForApprovers = state.role != .admin && machine.teamWithApprovers(of: slot) != nil
-    let who =
-      state.approvers.isEmpty
-      ? isForApprovers ? "one of the team's approvers" : "an \(state.role.name)"
-      : state.approvers.joined(separator: " or ")
-    let lockOuts = machine.lockOutWarnings(of: slot).map { "; \($0)" }.joined()
-    return Waiting(
-      reason: .approval,
-      detail: "the execution needs approval from \(who)\(others)\(origin)\(lockOuts)")
   }
 }

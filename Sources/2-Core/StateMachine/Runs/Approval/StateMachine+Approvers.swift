@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -32,7 +33,7 @@ extension StateMachine {
     }
   }
 
-  func teamWithApprovers(of slot: Int32) -> String? {
+  package func teamWithApprovers(of slot: Int32) -> String? {
     access.teams.owner(of: module(ofJob: executions[slot].job)).flatMap {
       access.teams.all[$0]?.lostApprover == true || !access.members(of: $0, as: .approver).isEmpty
         ? $0 : nil
@@ -54,7 +55,7 @@ extension StateMachine {
     return isEdit ? principal : known
   }
 
-  func lockOutWarnings(of slot: Int32) -> [String] {
+  package func lockOutWarnings(of slot: Int32) -> [String] {
     guard let state = executions[slot].options.approval, state.decision == .waiting else {
       return []
     }
@@ -64,7 +65,7 @@ extension StateMachine {
   }
 
   /// Tells an approver which of the values that a flow shows can still be replaced by its own steps.
-  func outputWarnings(ofVersion slot: Int32) -> [String] {
+  package func outputWarnings(ofVersion slot: Int32) -> [String] {
     guard let flow = jobs[version: slot].definition.policy.flow?.value, flow.hasCommands else {
       return []
     }

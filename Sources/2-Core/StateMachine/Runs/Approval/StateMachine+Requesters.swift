@@ -1,4 +1,4 @@
-import Messages
+import Definitions
 import Units
 
 /// Passes the people who chose an execution's time or values on to all the work that it causes.
@@ -53,24 +53,6 @@ extension StateMachine {
     let all = others.suffix([String].maxRequesters - 1) + [(principal: principal, end: events.next)]
     consumers.change(index) { $0.definition.redeliveries = Array(all) }
     consumers.resources.write(index, &output)
-  }
-
-  /// Returns the locked-out authors of schedules that will run again, sorted by name. O(schedules).
-  var lockedOutAuthors: [AlertReport.LockedOutAuthor] {
-    var found: [String: [String]] = [:]
-    for index in schedules.schedules.indices {
-      guard let authors = schedules[index].authors?.value, schedules[index].isActive,
-        schedules[index].next != .distantFuture
-      else { continue }
-      for name in authors.names where access.isLockedOut(name) {
-        found[name, default: []].append(scheduleKey(index))
-      }
-    }
-    return found.sorted { $0.key < $1.key }.map {
-      AlertReport.LockedOutAuthor(
-        name: access.shownName(of: $0.key), since: access.lockOutTime(of: $0.key),
-        schedules: $0.value)
-    }
   }
 }
 

@@ -1,16 +1,13 @@
+package import Definitions
 import Messages
 import Units
 
 extension Deduplication {
-  static let maxWindow = TimeSpan.hours(24 * 31)
-  static let maxKey = 256
   /// The default key of an execution without values. Up to machine version 12, all executions have it, so
   /// those without values remain duplicates of each other when the version rises.
   static let sharedKey = "*"
   /// Begins the default key of any other execution.
   static let payloadKeyPrefix = "payload#"
-
-  var hasWindow: Bool { conflict == .throttle || conflict == .debounce }
 
   /// Returns a request's rule, with the job's values filled in for the fields that it omits.
   func over(_ job: Deduplication?) -> Deduplication {
@@ -23,17 +20,6 @@ extension Deduplication {
     if rule.window == nil, rule.hasWindow { rule.window = job.window }
     return rule
   }
-
-  func checkKey(_ field: String) throws(Refusal) {
-    try Bounds.check(text: key, field, Self.maxKey)
-    if !key.isEmpty, !keyPointer.isEmpty { throw .exclusive(field, other: "key_pointer") }
-  }
-
-  func checkWindow(_ field: String) throws(Refusal) {
-    let duration = try Bounds.check(span: window, field, Self.maxWindow)
-    if hasWindow, duration == nil { throw .required(field) }
-    if !hasWindow, duration != nil { throw .meaningless(field) }
-  }
 }
 
 extension StateMachine {
@@ -45,7 +31,7 @@ extension StateMachine {
     return true
   }
 
-  func requestRules(of job: Int32) -> RequestRules? {
+  package func requestRules(of job: Int32) -> RequestRules? {
     jobs[version: jobs[job: job].current].definition.policy.requests?.value
   }
 

@@ -1,3 +1,4 @@
+import Definitions
 import Units
 
 /// Decides which payloads are equal, for deduplication and for overlap policies. Hashes of these bytes

@@ -1,8 +1,9 @@
-import Messages
+import Definitions
+package import Messages
 import Units
 
 /// The result of deduplicating a request for an execution.
-struct DedupDecision {
+package struct DedupDecision {
   /// The progress of the newest execution with the same key.
   enum Stage {
     case replaceable
@@ -14,14 +15,14 @@ struct DedupDecision {
     case started
   }
 
-  var disposition = EnqueueResponse.Disposition.created
+  package var disposition = EnqueueResponse.Disposition.created
   /// The existing execution that has the same key as the request.
   var other = RecordID.none
   var isRefused = false
   /// The length of the throttle window that the new execution opens.
   var window = TimeSpan.zero
 
-  var creates: Bool { disposition == .created || disposition == .after }
+  package var creates: Bool { disposition == .created || disposition == .after }
   var replaces: Bool { disposition == .replaced || disposition == .debounced }
 
   static func disposition(
@@ -209,5 +210,36 @@ extension StateMachine {
       new.dedupKey, new.labels, new.contentType
     )
     return record
+  }
+
+  /// Returns whether the execution holds the key. A repeated claim changes nothing.
+  @discardableResult
+  mutating func claim(key: Hash128, for id: RecordID) -> Bool {
+    guard let holder = dedup[key], holder != id else {
+      dedup[key] = id
+      return true
+    }
+    dedup[key] = min(holder, id)
+    if successors[key]?.contains(id) != true {
+      successors[key, default: SortedDeque()].insert(max(holder, id))
+    }
+    return id < holder
+  }
+
+  mutating func release(key: Hash128, of id: RecordID, _ output: inout ApplyOutput) {
+    guard let next = successors[key]?.first else {
+      dedup[key] = nil
+      return
+    }
+    let isHolder = dedup[key] == id
+    successors[key]?.remove(isHolder ? next : id)
+    if successors[key]?.isEmpty == true { successors[key] = nil }
+    guard isHolder else { return }
+    dedup[key] = next
+    if let slot = executions.slot(of: next) { unblock(slot, from: .predecessor, &output) }
+  }
+
+  var dedupLines: [String] {
+    throttles.memoryLines + successors.map { "successors \($0.key) \(Array($0.value))" }.sorted()
   }
 }

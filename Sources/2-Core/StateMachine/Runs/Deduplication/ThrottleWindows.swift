@@ -1,3 +1,4 @@
+import Definitions
 import Units
 
 /// The throttle windows: keys for which no execution is created until a given time. A window can

@@ -1,8 +1,9 @@
-import Messages
+import Definitions
+package import Messages
 import Units
 
 /// The details that a worker reports about an attempt, apart from its outcome.
-struct AttemptDetails: Hashable, Sendable {
+package struct AttemptDetails: Hashable, Sendable {
   var signal: UInt32 = 0
   var reason = ""
   var handlerVersion = ""
@@ -14,7 +15,7 @@ struct AttemptDetails: Hashable, Sendable {
   var logDroppedBytes: UInt64 = 0
   /// Whether the log contains only the worker's own messages.
   var hasNoOutput = false
-  var host = ""
+  package var host = ""
   var retryDelay = TimeSpan.zero
 
   /// A bit in the attempt's outcome byte. If it is set, the details follow at the end of the
@@ -80,7 +81,7 @@ struct AttemptDetails: Hashable, Sendable {
     if first & AttemptDetails.delayMark != 0 { retryDelay = record.duration() }
   }
 
-  func fill(_ attempt: inout Attempt) {
+  package func fill(_ attempt: inout Attempt) {
     attempt.signal = signal
     attempt.host = host
     attempt.retryDelay = retryDelay == .zero ? nil : retryDelay

@@ -1,3 +1,4 @@
+import Definitions
 import Units
 
 /// The reason why the cluster ended an attempt or did not accept its result. It is stored as a

@@ -1,11 +1,12 @@
-import Messages
+import Definitions
+package import Messages
 import Units
 
 /// An execution's own retry policy and timeouts, and the deadlines that follow from them and from
 /// its job's settings.
-struct AttemptOptions: Sendable, Hashable {
-  var retry: RetryPolicy?
-  var timeouts: Timeouts?
+package struct AttemptOptions: Sendable, Hashable {
+  package var retry: RetryPolicy?
+  package var timeouts: Timeouts?
   /// The time at which the execution counts as late. The epoch means never.
   var finishBy = Instant.epoch
   /// The time at which the total timeout expires. The epoch means never.
@@ -15,7 +16,7 @@ struct AttemptOptions: Sendable, Hashable {
   /// The grace period from a client's request to cancel the execution.
   var cancelGrace: TimeSpan?
 
-  init() {}
+  package init() {}
 
   /// Returns nil if the request sets none of these options.
   init?(_ request: EnqueueRequest, _ path: String) throws(Refusal) {
@@ -31,7 +32,7 @@ struct AttemptOptions: Sendable, Hashable {
     }
   }
 
-  var isLate: Bool { finishBy != .epoch && finishBy <= handled }
+  package var isLate: Bool { finishBy != .epoch && finishBy <= handled }
 
   var nextLimit: Instant? {
     guard finishBy > handled else { return endBy > handled ? endBy : nil }

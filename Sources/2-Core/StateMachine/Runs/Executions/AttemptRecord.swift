@@ -1,3 +1,4 @@
+public import Definitions
 public import Units
 
 /// An attempt that has ended.
@@ -17,7 +18,7 @@ public struct AttemptRecord: Hashable, Sendable {
   public var exitCode: Int32 = 0
   public var logged: UInt64 = 0
   public var logDropped: UInt64 = 0
-  var details = AttemptDetails()
+  package var details = AttemptDetails()
   /// The result that a failed attempt returned. It is not stored in this record, but with the
   /// execution if the attempt ends the execution.
   var result: Boxed<FailureResult>?

@@ -1,42 +1,12 @@
+import Definitions
 import Messages
 import Units
 
-/// The attempt settings that few jobs use. A duration of zero means no limit.
-struct AttemptPolicy: Hashable, Sendable {
-  static let defaultOverrun = TimeSpan.hours(1)
-
-  var multiplierPermille = Backoff.usualMultiplierPermille
-  var lostLimit: UInt32 = 3
-  var finalExitCodes: [Int32] = []
-  var total = TimeSpan.zero
-  var finishWithin = TimeSpan.zero
-  var killGrace: TimeSpan?
-  var maxOverrun = AttemptPolicy.defaultOverrun
-  var logs = LogPolicy()
-
-  /// Returns nil if the job uses none of these settings.
-  static func of(_ job: Job) -> Boxed<AttemptPolicy>? {
-    var policy = AttemptPolicy(logs: job.logs.orEmpty)
-    policy.override(job.retry.orEmpty, job.timeouts.orEmpty)
-    return policy == AttemptPolicy() ? nil : Boxed(policy)
-  }
-
-  mutating func override(_ retry: RetryPolicy, _ timeouts: Timeouts) {
-    if retry.multiplierPermille != 0 { multiplierPermille = retry.multiplierPermille }
-    if retry.lostLimit != 0 { lostLimit = retry.lostLimit }
-    if !retry.finalExitCodes.isEmpty { finalExitCodes = retry.finalExitCodes }
-    total = timeouts.total ?? total
-    finishWithin = timeouts.finishWithin ?? finishWithin
-    killGrace = timeouts.killGrace ?? killGrace
-    maxOverrun = timeouts.maxOverrun ?? maxOverrun
-  }
-}
-
 /// The effective attempt settings of one execution: its own values, falling back to its job's.
-struct AttemptRules {
+package struct AttemptRules {
   static let outageOfSingleAttempt = TimeSpan.hours(1)
 
-  var attempts: UInt32
+  package var attempts: UInt32
   var backoff: Backoff
   var timeout: TimeSpan
   private var onLost: RetryPolicy.OnLost
@@ -79,7 +49,7 @@ struct AttemptRules {
 }
 
 extension StateMachine {
-  func rules(of slot: Int32) -> AttemptRules {
+  package func rules(of slot: Int32) -> AttemptRules {
     let own = executions[slot].version
     var rules = AttemptRules(jobs[version: own].definition, executions[slot].options.attempts)
     if jobs[version: own].definition.policy.runsCommands, version.follows(.commandsStartOnce),

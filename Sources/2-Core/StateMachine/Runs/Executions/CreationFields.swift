@@ -1,9 +1,10 @@
-import Messages
-import Units
+import Definitions
+package import Messages
+package import Units
 
 /// The fields of a `NewExecutionRecord` that differ between executions that are enqueued together.
 /// `NewExecution` also has them, so they can be encoded without building that record.
-protocol CreationFields {
+package protocol CreationFields {
   var origin: ExecutionOrigin { get }
   var startBy: Instant { get }
   var trace: String { get }
@@ -24,11 +25,13 @@ protocol CreationFields {
 }
 
 extension NewExecutionRecord: CreationFields {
-  var inlinePayload: Bytes? { payload }
+  package var inlinePayload: Bytes? { payload }
 }
 
 extension NewExecution: CreationFields {
-  var inlinePayload: Bytes? { payload.count <= NewExecutionRecord.inlineLimit ? payload : nil }
+  package var inlinePayload: Bytes? {
+    payload.count <= NewExecutionRecord.inlineLimit ? payload : nil
+  }
 }
 
 extension CreationFields {

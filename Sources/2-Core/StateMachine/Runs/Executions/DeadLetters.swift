@@ -1,3 +1,4 @@
+import Definitions
 public import Units
 
 /// An execution that failed or timed out, and is kept until it is requeued or discarded.
@@ -26,7 +27,7 @@ public struct DeadLetterRecord: Hashable, Sendable {
     self.job = job
   }
 
-  init?(_ id: RecordID, _ bytes: Bytes) {
+  package init?(_ id: RecordID, _ bytes: Bytes) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }
     self.init(id: id, job: record.id())
@@ -37,7 +38,7 @@ public struct DeadLetterRecord: Hashable, Sendable {
 }
 
 /// Dead letters by id.
-struct DeadLetterTable: Sendable {
+package struct DeadLetterTable: Sendable {
   private var jobs: [RecordID: RecordID] = [:]
   private var counts: [RecordID: Int] = [:]
   private var scheduled: [RecordID: SortedDeque<RecordID>] = [:]
@@ -45,11 +46,11 @@ struct DeadLetterTable: Sendable {
 
   init() {}
 
-  var count: Int { jobs.count }
+  package var count: Int { jobs.count }
 
-  func job(of id: RecordID) -> RecordID? { jobs[id] }
+  package func job(of id: RecordID) -> RecordID? { jobs[id] }
 
-  func count(ofJob job: RecordID) -> Int { counts[job] ?? 0 }
+  package func count(ofJob job: RecordID) -> Int { counts[job] ?? 0 }
 
   /// Returns the dead letters of a group that precede the newest `kept`, oldest first.
   func oldestScheduled(of group: RecordID, keeping kept: Int, maxCount: Int) -> [RecordID] {

@@ -1,3 +1,4 @@
+public import Definitions
 public import Messages
 public import Units
 
@@ -12,7 +13,6 @@ public import Units
 ///        | [options] | payload blob
 /// ```
 public struct EnqueueItemsCommand: Sendable {
-
   /// Fields that most items of a batch have in common.
   struct Shape: Hashable {
     var job = ""
@@ -82,7 +82,7 @@ public struct EnqueueItemsCommand: Sendable {
 
   /// Returns the number of executions that a command's body creates. Reads only the start of the
   /// body.
-  static func count(in body: Bytes) -> Int {
+  package static func count(in body: Bytes) -> Int {
     var record = RecordReader(body)
     _ = record.byte()
     return record.items()

@@ -1,18 +1,19 @@
-import Units
+import Definitions
+package import Units
 
 /// The information that a handler receives about why it is running. A requeue inherits it, so that
 /// a report for 10 March is still generated for 10 March.
-struct ExecutionCause: Hashable, Sendable {
-  var due = Instant.epoch
+package struct ExecutionCause: Hashable, Sendable {
+  package var due = Instant.epoch
   /// Equal to `due`, unless jitter or a late decision delayed the run.
-  var jittered = Instant.epoch
-  var fired = Instant.epoch
-  var schedule = RecordID.none
-  var scheduleName = ""
-  var standsFor: UInt64 = 0
-  var backfill = RecordID.none
+  package var jittered = Instant.epoch
+  package var fired = Instant.epoch
+  package var schedule = RecordID.none
+  package var scheduleName = ""
+  package var standsFor: UInt64 = 0
+  package var backfill = RecordID.none
   /// The event that started a listener.
-  var event = RecordID.none
+  package var event = RecordID.none
 }
 
 extension ExecutionCause {
@@ -24,7 +25,7 @@ extension ExecutionCause {
       backfill: scheduled.backfill, event: event)
   }
 
-  var isScheduled: Bool { schedule != .none || standsFor > 0 }
+  package var isScheduled: Bool { schedule != .none || standsFor > 0 }
 
   func write(to record: inout RecordWriter) {
     record.time(due)
@@ -52,7 +53,7 @@ extension ExecutionCause {
 extension NewExecutionRecord {
   /// The execution's own cause or, after any number of requeues, the cause of the original
   /// execution.
-  var firstCause: ExecutionCause {
+  package var firstCause: ExecutionCause {
     inherited
       ?? ExecutionCause(
         due: due, jittered: notBefore, fired: created, schedule: schedule,
@@ -78,7 +79,7 @@ extension ScheduledTime {
 
 extension CreationFields {
   /// The backfill of which this execution is a run, or the requeue of a run.
-  var ownBackfill: RecordID {
+  package var ownBackfill: RecordID {
     guard origin == .requeue, let inherited, inherited.schedule != .none else { return backfill }
     return inherited.backfill
   }

@@ -1,8 +1,9 @@
-import Messages
-import Units
+package import Definitions
+package import Messages
+package import Units
 
 /// The fields of a request for a new execution that can be read without the state.
-struct ExecutionDraft {
+package struct ExecutionDraft {
   var contentType = ""
   /// Empty for the job's queue.
   var queue = ""
@@ -21,7 +22,7 @@ struct ExecutionDraft {
   var placement: PlacementRule?
   var options = ExecutionOptions()
 
-  init(_ request: borrowing EnqueueRequest, _ path: String) throws(Refusal) {
+  package init(_ request: borrowing EnqueueRequest, _ path: String) throws(Refusal) {
     try read(request, path)
   }
 
@@ -72,7 +73,7 @@ struct ExecutionDraft {
 
 extension NewExecution {
   /// - Parameter time: The time from which a delay is counted.
-  mutating func apply(_ draft: ExecutionDraft, at time: Instant) {
+  package mutating func apply(_ draft: ExecutionDraft, at time: Instant) {
     contentType = draft.contentType
     priority = draft.priority
     dedupKey = draft.dedupKey

@@ -1,9 +1,10 @@
-import Messages
-import Units
+import Definitions
+package import Messages
+package import Units
 
 /// The options that few executions have. An execution without any of them spends only one word of
 /// memory on them.
-struct ExecutionOptions: Sendable, Hashable {
+package struct ExecutionOptions: Sendable, Hashable {
   private struct Sections: Sendable, Hashable {
     var limits: LimitOptions?
     var attempts: Boxed<AttemptOptions>?
@@ -37,19 +38,19 @@ struct ExecutionOptions: Sendable, Hashable {
   }
 
   @inline(__always)
-  var isEmpty: Bool { if case .none = sections { true } else { false } }
+  package var isEmpty: Bool { if case .none = sections { true } else { false } }
 
-  var limits: LimitOptions? {
+  package var limits: LimitOptions? {
     get { sections?.value.limits }
     set { change { $0.limits = newValue } }
   }
 
-  var attempts: AttemptOptions? {
+  package var attempts: AttemptOptions? {
     get { sections?.value.attempts?.value }
     set { change { $0.attempts = newValue.map(Boxed.init) } }
   }
 
-  var flow: FlowOptions? {
+  package var flow: FlowOptions? {
     get { sections?.value.flow?.value }
     set { change { $0.flow = newValue.map(Boxed.init) } }
   }
@@ -61,7 +62,7 @@ struct ExecutionOptions: Sendable, Hashable {
   }
 
   /// Stored only in the live record, so that a requeue does not inherit it.
-  var approval: ApprovalState? {
+  package var approval: ApprovalState? {
     get { sections?.value.approval?.value }
     set { change { $0.approval = newValue.map(Boxed.init) } }
   }
@@ -83,7 +84,7 @@ struct ExecutionOptions: Sendable, Hashable {
   var sharedRequesters: Boxed<[String]>? { sections?.value.requesters }
 
   /// The idempotency key for launchers, in a scheduled run and its parts.
-  var runKey: Hash128? {
+  package var runKey: Hash128? {
     get { sections?.value.runKey }
     set { change { $0.runKey = newValue } }
   }
@@ -94,7 +95,7 @@ struct ExecutionOptions: Sendable, Hashable {
     sections = changed.mask == 0 ? nil : Boxed(changed)
   }
 
-  func fill(_ execution: inout Execution) {
+  package func fill(_ execution: inout Execution) {
     limits?.fill(&execution)
     attempts?.fill(&execution)
     flow?.fill(&execution)

@@ -1,9 +1,9 @@
-import Units
+package import Units
 
 /// All live executions, stored in chunks of slots. Executions are looked up by id, and those of one
 /// job form a linked list in id order. An empty chunk releases its memory if an earlier chunk has a
 /// free slot.
-struct ExecutionTable: Sendable {
+package struct ExecutionTable: Sendable {
   private struct Chunk: Sendable {
     var slots: ContiguousArray<LiveExecution> = []
     /// The free indexes within the chunk.
@@ -28,9 +28,9 @@ struct ExecutionTable: Sendable {
 
   var count: Int { slotsByID.count }
 
-  func slot(of id: RecordID) -> Int32? { slotsByID.index(of: id) { self[$0].id } }
+  package func slot(of id: RecordID) -> Int32? { slotsByID.index(of: id) { self[$0].id } }
 
-  subscript(slot: Int32) -> LiveExecution {
+  package subscript(slot: Int32) -> LiveExecution {
     // A `_read` accessor would allocate its frame wherever it is not inlined.
     @inline(__always) get {
       chunks[Int(slot) >> ExecutionTable.bits].slots[Int(slot) & (ExecutionTable.size - 1)]
@@ -48,11 +48,11 @@ struct ExecutionTable: Sendable {
     }
   }
 
-  var chunkCount: Int { chunks.count }
+  package var chunkCount: Int { chunks.count }
 
-  func summary(of chunk: Int) -> LiveSummary { chunks[chunk].summary }
+  package func summary(of chunk: Int) -> LiveSummary { chunks[chunk].summary }
 
-  static func slot(chunk: Int, place: Int) -> Int32 { Int32(chunk << bits | place) }
+  package static func slot(chunk: Int, place: Int) -> Int32 { Int32(chunk << bits | place) }
 
   mutating func insert(_ execution: LiveExecution) -> Int32 {
     while open < chunks.count, chunks[open].used == ExecutionTable.size { open += 1 }
@@ -118,12 +118,12 @@ struct ExecutionTable: Sendable {
 
   /// Returns a job's oldest execution. `next(after:)` returns the following ones, and nil after the
   /// last.
-  func first(ofJob job: Int32) -> Int32? {
+  package func first(ofJob job: Int32) -> Int32? {
     guard Int(job) < ends.count, ends[Int(job)].first >= 0 else { return nil }
     return ends[Int(job)].first
   }
 
-  func next(after slot: Int32) -> Int32? { self[slot].next < 0 ? nil : self[slot].next }
+  package func next(after slot: Int32) -> Int32? { self[slot].next < 0 ? nil : self[slot].next }
 
   /// Links an execution into its job's list. Ids increase, so a new execution nearly always goes at
   /// the end.
@@ -165,7 +165,7 @@ struct ExecutionTable: Sendable {
   }
 
   /// Returns all slots in id order. Takes O(n log n).
-  func sortedSlots() -> [Int32] {
+  package func sortedSlots() -> [Int32] {
     chunks.indices.flatMap { chunk in
       chunks[chunk].slots.indices.lazy.filter { chunks[chunk].slots[$0].phase != .free }
         .map { Int32(chunk << ExecutionTable.bits | $0) }
@@ -185,7 +185,7 @@ extension ExecutionTable {
 
   /// Whether an item of a ready queue still refers to a waiting execution.
   @inline(__always)
-  func isReady(_ item: ReadyQueue.Item) -> Bool {
+  package func isReady(_ item: ReadyQueue.Item) -> Bool {
     holds(item.slot, item.id) && self[item.slot].phase == .waiting && self[item.slot].isReady
       && self[item.slot].priority == item.priority && self[item.slot].due == item.due
       && self[item.slot].hasKeys == item.hasKeys && self[item.slot].isSuspect == item.isSuspect

@@ -1,4 +1,5 @@
-import Messages
+public import Definitions
+package import Messages
 public import Units
 
 /// How an execution ended. The record never changes.
@@ -16,10 +17,10 @@ public struct FinishedExecution: Hashable, Sendable {
   /// The last attempt. Its number is 0 if the execution never started.
   public var last = AttemptRecord()
   public var isDeadLetter = false
-  var cancelNote = ""
-  var flow: Boxed<FlowEnd>?
-  var approval: Boxed<ApprovalState>?
-  var context: RunContext?
+  package var cancelNote = ""
+  package var flow: Boxed<FlowEnd>?
+  package var approval: Boxed<ApprovalState>?
+  package var context: RunContext?
   public var progress: UInt8 = 0
   public var progressMessage = ""
   static let inlineLimit = 4_096
@@ -29,18 +30,18 @@ public struct FinishedExecution: Hashable, Sendable {
   /// result (`resultSize` is 0).
   public var result: Bytes?
   /// The execution's final priority, or 0 if it ended before machine version 6.
-  var priority: UInt8 = 0
+  package var priority: UInt8 = 0
   var labelHashes: [UInt64] = []
   /// The id and offset of the completion event, if that event has no `TraceRecord`. Otherwise
   /// `none` and 0.
-  var event = RecordID.none
-  var eventOffset: UInt64 = 0
+  package var event = RecordID.none
+  package var eventOffset: UInt64 = 0
 
   /// Whether the execution has keys in `ExecutionIndex`.
-  var isIndexed: Bool { priority != 0 }
+  package var isIndexed: Bool { priority != 0 }
 
   /// Whether the execution is a flow that completed although some of its parts failed.
-  var hasIgnoredFailures: Bool { state == .completed && flow?.value.failures ?? 0 > 0 }
+  package var hasIgnoredFailures: Bool { state == .completed && flow?.value.failures ?? 0 > 0 }
 
   public init() {}
 
@@ -85,10 +86,10 @@ public struct FinishedExecution: Hashable, Sendable {
   }
 
   /// The maximum size of the first fields: the format, the job and the state.
-  static let maxHeadBytes = 12
+  package static let maxHeadBytes = 12
 
   /// Reads only the first fields of a record, which is cheaper than decoding all of it.
-  static func head(of bytes: Bytes) -> (job: RecordID, state: ExecutionState)? {
+  package static func head(of bytes: Bytes) -> (job: RecordID, state: ExecutionState)? {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }
     let job = record.id()

@@ -1,12 +1,13 @@
+package import Definitions
 import Messages
-import Units
+package import Units
 
 /// An execution that has not ended. It has only the few fields that decisions need, and is kept
 /// both in memory and in the store. All other fields are in its `NewExecutionRecord`.
 ///
 /// Only the fields that every waiting execution needs are inline, in an order that needs no padding.
-struct LiveExecution: Sendable, Hashable {
-  enum Phase: UInt8, Sendable, Hashable {
+package struct LiveExecution: Sendable, Hashable {
+  package enum Phase: UInt8, Sendable, Hashable {
     /// A free slot of the table.
     case free = 0
     /// PENDING, or DELAYED if `notBefore` is in the future, or BLOCKED if `blocks` is not empty.
@@ -14,23 +15,23 @@ struct LiveExecution: Sendable, Hashable {
     case running = 2
   }
 
-  var id = RecordID.none
-  var phase = Phase.free
-  var priority: UInt8 = 5
+  package var id = RecordID.none
+  package var phase = Phase.free
+  package var priority: UInt8 = 5
   /// Stored in the upper four bits of the `phase` byte.
-  var role = ScheduleRole.own
+  package var role = ScheduleRole.own
   /// Whether the execution is in its version's `ReadyQueue`. Not stored.
-  var isReady = false
-  var blocks: Blocks = []
+  package var isReady = false
+  package var blocks: Blocks = []
   /// Whether the execution may be crashing its workers (see `SuspectTable`). Stored in
   /// the highest bit of `lost`.
-  var isSuspect = false
+  package var isSuspect = false
   /// The number of grants so far, which is also the number of the last attempt.
-  var attempt: UInt16 = 0
+  package var attempt: UInt16 = 0
   /// Slots in `StateMachine.jobs`, `.versions` and `.queues`. Not stored.
-  var job: Int32 = -1
-  var version: Int32 = -1
-  var queue: Int32 = -1
+  package var job: Int32 = -1
+  package var version: Int32 = -1
+  package var queue: Int32 = -1
   /// The slots of the job's previous and next execution. Maintained by `ExecutionTable`, and not
   /// stored.
   var previous: Int32 = -1
@@ -38,12 +39,12 @@ struct LiveExecution: Sendable, Hashable {
   /// Part of `footprint`. The maximum means that there is no footprint.
   private var payloadBytes = UInt32.max
 
-  var created = Instant.epoch
+  package var created = Instant.epoch
   /// The original due time. It orders executions of equal priority, and does not change on a retry.
-  var due = Instant.epoch
-  var notBefore = Instant.epoch
+  package var due = Instant.epoch
+  package var notBefore = Instant.epoch
   /// The execution becomes EXPIRED if it has not started by this time. The epoch means never.
-  var startBy: Instant {
+  package var startBy: Instant {
     get { extras.box?.value.startBy ?? .epoch }
     set { if newValue != startBy { extras.edit { $0.startBy = newValue } } }
   }
@@ -66,15 +67,15 @@ struct LiveExecution: Sendable, Hashable {
 
   /// The fields of the current lease. The token and the session are `none` while the execution is
   /// waiting.
-  var token: RecordID {
+  package var token: RecordID {
     get { attempts.box?.value.token ?? .none }
     set { if newValue != token { attempts.edit { $0.token = newValue } } }
   }
-  var session: RecordID {
+  package var session: RecordID {
     get { attempts.box?.value.session ?? .none }
     set { if newValue != session { attempts.edit { $0.session = newValue } } }
   }
-  var granted: Instant {
+  package var granted: Instant {
     get { attempts.box?.value.granted ?? .epoch }
     set { if newValue != granted { attempts.edit { $0.granted = newValue } } }
   }
@@ -84,28 +85,28 @@ struct LiveExecution: Sendable, Hashable {
   }
   /// The reason why the worker was asked to end the attempt. The state stays RUNNING, and is shown
   /// as CANCELLING.
-  var cancelling: CancelReason? {
+  package var cancelling: CancelReason? {
     get { attempts.box?.value.cancelling }
     set { if newValue != cancelling { attempts.edit { $0.cancelling = newValue } } }
   }
   /// The reason in a client's request to cancel the execution. If the request arrives after the
   /// timeout, the note is set even if it is empty.
-  var cancelNote: String? {
+  package var cancelNote: String? {
     get { rare?.value.cancelNote }
     set { change(isSet: newValue != nil) { $0.cancelNote = newValue } }
   }
   /// The number of log bytes that the attempt has sent so far.
-  var logged: UInt64 {
+  package var logged: UInt64 {
     get { attempts.box?.value.logged ?? 0 }
     set { if newValue != logged { attempts.edit { $0.logged = newValue } } }
   }
   /// The number of log bytes that were dropped.
-  var logDropped: UInt64 {
+  package var logDropped: UInt64 {
     get { rare?.value.logDropped ?? 0 }
     set { change(isSet: newValue != 0) { $0.logDropped = newValue } }
   }
   /// Set only while the execution is running.
-  var rejection: ReportRejection? {
+  package var rejection: ReportRejection? {
     get { rare?.value.rejection }
     set { change(isSet: newValue != nil) { $0.rejection = newValue } }
   }
@@ -115,26 +116,26 @@ struct LiveExecution: Sendable, Hashable {
     set { change(isSet: newValue) { $0.wasDropped = newValue } }
   }
   /// A percentage from 0 to 100.
-  var progress: UInt8 {
+  package var progress: UInt8 {
     get { attempts.box?.value.progress ?? 0 }
     set { if newValue != progress { attempts.edit { $0.progress = newValue } } }
   }
-  var progressMessage: String {
+  package var progressMessage: String {
     get { rare?.value.progressMessage ?? "" }
     set { change(isSet: !newValue.isEmpty) { $0.progressMessage = newValue } }
   }
   /// Set only while the execution is running.
-  var stopFailure: StopFailure? {
+  package var stopFailure: StopFailure? {
     get { rare?.value.stopFailure }
     set { change(isSet: newValue != nil) { $0.stopFailure = newValue } }
   }
   /// Set only while an attempt with a launcher is running.
-  var launch: LaunchRecord? {
+  package var launch: LaunchRecord? {
     get { rare?.value.launch?.value }
     set { change(isSet: newValue != nil) { $0.launch = newValue.map(Boxed.init) } }
   }
   /// Set only while an attempt that expects a reboot is running.
-  var reboot: ExpectedReboot? {
+  package var reboot: ExpectedReboot? {
     get { rare?.value.reboot?.value }
     set { change(isSet: newValue != nil) { $0.reboot = newValue.map(Boxed.init) } }
   }
@@ -147,7 +148,7 @@ struct LiveExecution: Sendable, Hashable {
   }
 
   /// The hash of the job and the deduplication key, or zero if there is no key.
-  var dedup: Hash128 {
+  package var dedup: Hash128 {
     get { extras.box?.value.dedup ?? .zero }
     set { if newValue != dedup { extras.edit { $0.dedup = newValue } } }
   }
@@ -157,17 +158,17 @@ struct LiveExecution: Sendable, Hashable {
     get { extras.box?.value.values ?? .zero }
     set { if newValue != values { extras.edit { $0.values = newValue } } }
   }
-  var schedule: RecordID {
+  package var schedule: RecordID {
     get { extras.box?.value.schedule ?? .none }
     set { if newValue != schedule { extras.edit { $0.schedule = newValue } } }
   }
   /// The event or execution that caused this execution.
-  var cause: RecordID {
+  package var cause: RecordID {
     get { extras.box?.value.cause ?? .none }
     set { if newValue != cause { extras.edit { $0.cause = newValue } } }
   }
   /// The first record of the chain of causes, which is the execution itself if nothing caused it.
-  var root: RecordID {
+  package var root: RecordID {
     get { extras.box?.value.root ?? id }
     set { if newValue != root { extras.edit { $0.root = newValue } } }
   }
@@ -176,7 +177,7 @@ struct LiveExecution: Sendable, Hashable {
     get { rare?.value.chain ?? [] }
     set { change(isSet: !newValue.isEmpty) { $0.chain = newValue } }
   }
-  var requeuedFrom: RecordID {
+  package var requeuedFrom: RecordID {
     get { rare?.value.requeuedFrom ?? .none }
     set { change(isSet: newValue != .none) { $0.requeuedFrom = newValue } }
   }
@@ -192,7 +193,7 @@ struct LiveExecution: Sendable, Hashable {
     set { change(isSet: newValue) { $0.isOfBackfill = newValue } }
   }
   /// The hashes of the labels that `ExecutionIndex` has keys for.
-  var labelHashes: [UInt64] {
+  package var labelHashes: [UInt64] {
     get { extras.box?.value.labelHashes ?? [] }
     set {
       if !(newValue.isEmpty && labelHashes.isEmpty) { extras.edit { $0.labelHashes = newValue } }
@@ -214,13 +215,13 @@ struct LiveExecution: Sendable, Hashable {
     }
   }
   /// The execution's own placement, which applies in addition to its job's.
-  var placement: PlacementRule? {
+  package var placement: PlacementRule? {
     get { extras.box?.value.placement }
     set { if newValue !== placement { extras.edit { $0.placement = newValue } } }
   }
   /// Whether the execution keeps its job version and placement, whatever happens to its job.
-  var isFixed: Bool { placement?.fixed != nil }
-  var options: ExecutionOptions {
+  package var isFixed: Bool { placement?.fixed != nil }
+  package var options: ExecutionOptions {
     get { extras.box?.value.options ?? ExecutionOptions() }
     set { if !(newValue.isEmpty && options.isEmpty) { extras.edit { $0.options = newValue } } }
   }
@@ -301,7 +302,7 @@ struct LiveExecution: Sendable, Hashable {
   /// stop at `deadline`, and ends the attempt itself at `notBefore`.
   var end: Instant { cancelling == nil ? deadline : notBefore }
 
-  func state(at time: Instant) -> ExecutionState {
+  package func state(at time: Instant) -> ExecutionState {
     switch phase {
     case .running: .running
     case .waiting, .free: !blocks.isEmpty ? .blocked : notBefore <= time ? .pending : .delayed
@@ -402,15 +403,15 @@ struct LiveExecution: Sendable, Hashable {
   }
 
   /// A decoded record. The caller has to look up the slots.
-  struct Decoded: Sendable, Hashable {
-    var execution: LiveExecution
-    var job: RecordID
-    var version: UInt64
-    var queue: String
+  package struct Decoded: Sendable, Hashable {
+    package var execution: LiveExecution
+    package var job: RecordID
+    package var version: UInt64
+    package var queue: String
   }
 
   /// Returns nil if the bytes are not a valid live record.
-  static func decode(_ id: RecordID, _ bytes: Bytes) -> Decoded? {
+  package static func decode(_ id: RecordID, _ bytes: Bytes) -> Decoded? {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }
     var live = LiveExecution()

@@ -1,3 +1,4 @@
+import Definitions
 import Units
 
 /// The encoded prefixes of the records of an entry's newest execution. The next execution's records

@@ -1,3 +1,4 @@
+import Definitions
 public import Messages
 public import Units
 
@@ -44,9 +45,9 @@ public struct NewExecutionRecord: Hashable, Sendable {
   public var requeuedFrom = RecordID.none
   /// The cause that a requeued execution or a child inherits. A listener's execution or a follow-up
   /// has one if a scheduled run has led to it.
-  var inherited: ExecutionCause?
-  var placement: PlacementRule?
-  var options = ExecutionOptions()
+  package var inherited: ExecutionCause?
+  package var placement: PlacementRule?
+  package var options = ExecutionOptions()
   public var labels: [Label] = []
   public var contentType = ""
   /// Payloads larger than this many bytes are stored in a separate record, so that lists do not
@@ -57,7 +58,7 @@ public struct NewExecutionRecord: Hashable, Sendable {
 
   public init() {}
 
-  func encoded() -> Bytes {
+  package func encoded() -> Bytes {
     var record = RecordWriter(capacity: 112 + 32 * labels.count + (payload?.count ?? 0))
     writeHead(to: &record)
     writeTail(to: &record)

@@ -1,8 +1,9 @@
-import Units
+import Definitions
+package import Units
 
 /// A large batch that was accepted. Each entry creates only a few of its executions, because
 /// creating all at once would delay every other command.
-struct PendingBatch: Sendable {
+package struct PendingBatch: Sendable {
   /// The job and queue that a shape of the command names, as resolved when the batch was accepted.
   struct Target: Sendable {
     var job: Int32
@@ -17,7 +18,7 @@ struct PendingBatch: Sendable {
   }
 
   /// The id of the first execution. The other ids follow in item order.
-  let first: RecordID
+  package let first: RecordID
   let time: Instant
   let principal: String
   let trace: String
@@ -42,7 +43,7 @@ struct PendingBatch: Sendable {
   }
 
   /// Whether `id` is the id of an execution that does not exist yet.
-  func isUncreated(_ id: RecordID) -> Bool {
+  package func isUncreated(_ id: RecordID) -> Bool {
     contains(id) && Int(id.rawValue - first.rawValue) >= cursor.place
   }
 

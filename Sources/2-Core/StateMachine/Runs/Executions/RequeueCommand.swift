@@ -1,3 +1,4 @@
+public import Definitions
 public import Messages
 public import Units
 
@@ -15,7 +16,7 @@ public struct RequeueSource: Hashable, Sendable {
   var placement: PlacementRule?
   var options = ExecutionOptions()
   /// The `FlowArchive` of a parent.
-  var archive: Bytes = []
+  package var archive: Bytes = []
   /// Whether the payload was changed, so that the flow's completed members also run again.
   public var restartsFlow = false
   var dedupKey = ""
@@ -39,7 +40,7 @@ public struct RequeueSource: Hashable, Sendable {
 
   /// - Parameter separate: The payload, if it is stored in a separate record.
   /// - Parameter version: The cluster's current machine version.
-  init(_ execution: RecordID, _ creation: NewExecutionRecord, separate: Bytes?) {
+  package init(_ execution: RecordID, _ creation: NewExecutionRecord, separate: Bytes?) {
     self.init(
       execution: execution, job: creation.job, payload: creation.payload ?? separate ?? [],
       contentType: creation.contentType, priority: creation.priority, root: creation.root,
@@ -121,7 +122,7 @@ public struct RequeueCandidate: Hashable, Sendable {
         && FlowArchive.decode(source.archive)?.contains(where: \.isFailure) == true
   }
 
-  func encoded() -> Bytes {
+  package func encoded() -> Bytes {
     var record = RecordWriter(capacity: source.payload.count + 80)
     record.byte(state.rawValue)
     record.number(jobVersion)
@@ -130,7 +131,7 @@ public struct RequeueCandidate: Hashable, Sendable {
     return record.bytes
   }
 
-  init(source: RequeueSource, state: ExecutionState, jobVersion: UInt64, before: RecordID) {
+  package init(source: RequeueSource, state: ExecutionState, jobVersion: UInt64, before: RecordID) {
     self.source = source
     self.state = state
     self.jobVersion = jobVersion
@@ -165,7 +166,6 @@ public struct RequeueCommand: Hashable, Sendable {
   }
 
   public struct Options: Hashable, Sendable {
-
     public var isDryRun: Bool
     /// Whether each new execution runs the version that its source ran.
     public var keepsDefinition: Bool
@@ -174,7 +174,7 @@ public struct RequeueCommand: Hashable, Sendable {
     public var origins: [Origin] = []
     /// Executions that are not requeued because they did not fail.
     public var leftOut: [SkippedExecution] = []
-    var definitions = KeptDefinitions()
+    package var definitions = KeptDefinitions()
     /// These two fields come from the request.
     public var fromStep = ""
     public var fingerprints: [String] = []

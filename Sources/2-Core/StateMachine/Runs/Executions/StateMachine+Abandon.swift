@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -16,14 +17,14 @@ extension StateMachine {
     guard request.attempt == 0 || request.attempt == UInt32(before.attempt) else {
       throw .host(HostRefusal(.otherAttempt, id.text, number: UInt64(before.attempt)))
     }
-    var answered = Rendering.live(self, id)
     let isStranded = isSilent(session: before.session) || before.stopFailure != nil
     guard request.force || isStranded || before.awaitsReboot else {
-      throw .host(HostRefusal(.workerInContact, answered.worker))
+      let worker = before.reboot?.attempt?.worker ?? session(before.session)?.name ?? ""
+      throw .host(HostRefusal(.workerInContact, worker))
     }
     guard entry.room >= 2 * StateMachine.margin else { throw .entryFull }
 
-    let isLaunched = usesLauncher(slot)
+    let (shown, isLaunched) = (view(ofExecution: id, &output), usesLauncher(slot))
     if request.cancel { cancel(slot, because: request.reason, &output) }
     let fault = AttemptFault.abandoned(by: command.principal, reason: request.reason)
     let attempt = record(
@@ -36,40 +37,11 @@ extension StateMachine {
     } else {
       endLost(slot, attempt, waits: false, &output)
     }
-    if executions.slot(of: id) != nil {
-      answered = Rendering.live(self, id)
-    } else {
-      answered.state = Rendering.state(entry.lastState)
-      (answered.endTime, answered.error) = (time, Rendering.error(of: attempt))
-      (answered.cancelling, answered.cancelReason) = (false, cancelReason)
-      (answered.attempts, answered.workerLostTime, answered.stopError) = ([], nil, "")
-    }
+    let facts = Receipt.Abandonment(
+      execution: id, before: shown, attempt: attempt, state: entry.lastState,
+      cancelReason: cancelReason, isLaunched: isLaunched, principal: command.principal)
+    let outcome = answer(.abandoned(facts), &output)
     endIfSilentAndIdle(before.session, &output)
-    answered.warnings.append(
-      isLaunched
-        ? """
-        the command of attempt \(attempt.number) may still be running where its launcher started \
-        it: check there, and stop it by hand
-        """
-        : """
-        the process of attempt \(attempt.number) may still be running on worker \
-        '\(attempt.worker)'. The worker will kill it after reconnecting to the cluster, and its \
-        result will be ignored
-        """)
-    return answer(output) { visibility(for: command.principal).view(of: answered).encoded() }
-  }
-}
-
-extension Rendering {
-  /// Returns the warning for a cancellation that cannot reach the worker.
-  static func warnings(aboutCancelling execution: Execution) -> [String] {
-    guard execution.workerLostTime != nil else { return [] }
-    return [
-      """
-      worker '\(execution.worker)' is not responding, so the execution stays RUNNING until the \
-      worker returns or its lease ends. To end the execution now, run 'clusterctl execution \
-      abandon \(execution.id)'
-      """
-    ]
+    return outcome
   }
 }

@@ -1,5 +1,5 @@
-import Messages
-import Units
+public import Definitions
+public import Units
 
 /// Ends attempts, and decides what happens to their executions.
 extension StateMachine {
@@ -278,5 +278,10 @@ extension StateMachine {
     output.insert(Keys.attempt(executions[slot].id, attempt.number), attempt.encoded())
     let start = mutations.contains(.retriesAtOnce) ? time : time + max(wait, .zero)
     returnToQueue(slot, notBefore: start, &output)
+  }
+
+  /// Returns the state of a live execution, or nil if it has ended or never existed.
+  public func liveState(of execution: RecordID) -> ExecutionState? {
+    executions.slot(of: execution).map { executions[$0].state(at: time) }
   }
 }

@@ -1,3 +1,4 @@
+import Definitions
 public import Units
 
 /// Creates the executions of large batches in steps. `batches` is in the order of acceptance.

@@ -2,19 +2,21 @@ import Units
 
 /// The conditions that a BLOCKED execution is waiting for. It is not in the ready index until all
 /// of them are met.
-struct Blocks: OptionSet, Hashable, Sendable {
-  let rawValue: UInt8
+package struct Blocks: OptionSet, Hashable, Sendable {
+  package let rawValue: UInt8
 
-  static let approval = Blocks(rawValue: 1)
-  static let children = Blocks(rawValue: 2)
+  package static let approval = Blocks(rawValue: 1)
+  package static let children = Blocks(rawValue: 2)
   /// Earlier steps or waves of the execution's flow.
-  static let needs = Blocks(rawValue: 4)
+  package static let needs = Blocks(rawValue: 4)
   /// The live execution that holds the same deduplication key.
-  static let predecessor = Blocks(rawValue: 8)
+  package static let predecessor = Blocks(rawValue: 8)
   /// The earlier runs of the schedule whose run this execution repeats.
-  static let overlap = Blocks(rawValue: 64)
+  package static let overlap = Blocks(rawValue: 64)
   /// The report that a watched job's run has started. No worker ever gets such an execution.
   static let report = Blocks(rawValue: 128)
+
+  package init(rawValue: UInt8) { self.rawValue = rawValue }
 }
 
 /// Changes to waiting executions.

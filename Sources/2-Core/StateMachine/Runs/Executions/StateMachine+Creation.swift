@@ -1,16 +1,17 @@
-import Messages
-import Units
+import Definitions
+package import Messages
+package import Units
 
 /// The values from which an execution is created.
-struct NewExecution {
-  var job: Int32
+package struct NewExecution {
+  package var job: Int32
   /// The slot of the job version to run. If nil, the newest version is used.
   var version: Int32?
   /// If nil, the entry's next id is used.
   var id: RecordID?
   /// If nil, the entry's timestamp is used.
   var created: Instant?
-  var origin = ExecutionOrigin.enqueue
+  package var origin = ExecutionOrigin.enqueue
   var payload: Bytes = []
   var contentType = ""
   var priority: UInt8?
@@ -18,34 +19,34 @@ struct NewExecution {
   var due: Instant?
   var notBefore: Instant?
   /// The epoch means that the job's setting applies.
-  var startBy = Instant.epoch
+  package var startBy = Instant.epoch
   /// If nil, the job's queue is used.
   var queue: Int32?
-  var dedupKey = ""
-  var labels: [Label] = []
+  package var dedupKey = ""
+  package var labels: [Label] = []
   /// Labels that are already encoded, which are used instead of `labels`.
   var encodedLabels: ArraySlice<UInt8> = []
-  var schedule = RecordID.none
-  var scheduleName = ""
-  var standsFor: UInt64 = 0
-  var backfill = RecordID.none
+  package var schedule = RecordID.none
+  package var scheduleName = ""
+  package var standsFor: UInt64 = 0
+  package var backfill = RecordID.none
   var role = ScheduleRole.own
-  var cause = RecordID.none
-  var root = RecordID.none
+  package var cause = RecordID.none
+  package var root = RecordID.none
   var chain: [RecordID] = []
-  var requeuedFrom = RecordID.none
-  var inherited: ExecutionCause?
-  var placement: PlacementRule?
-  var options = ExecutionOptions()
+  package var requeuedFrom = RecordID.none
+  package var inherited: ExecutionCause?
+  package var placement: PlacementRule?
+  package var options = ExecutionOptions()
   var blocks: Blocks = []
   var principal = ""
   /// Whether `principal` requests the execution with only the runner role.
   var isByRunner = false
   /// The people besides `principal` who count as requesters in an approval.
   var otherRequesters: [String] = []
-  var trace = ""
+  package var trace = ""
 
-  init(job: Int32) { self.job = job }
+  package init(job: Int32) { self.job = job }
 }
 
 extension StateMachine {

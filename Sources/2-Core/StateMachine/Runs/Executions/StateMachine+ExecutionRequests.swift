@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -42,7 +43,7 @@ extension StateMachine {
   }
 
   /// Creates the queue that a request names, if it does not exist yet.
-  mutating func resolveQueue(
+  package mutating func resolveQueue(
     of new: NewExecution, named name: String, _ output: inout ApplyOutput
   ) -> NewExecution {
     guard !name.isEmpty, new.queue == nil else { return new }
@@ -83,14 +84,9 @@ extension StateMachine {
     guard output.wantsAnswers else { return .success([]) }
     var response = response(naming: id, decision.disposition)
     response.children = children
-    if let rule, let slot = executions.slot(of: id),
-      let warning = Rendering.placementWarning(
-        ofJob: job, queue: executions[slot].queue, rule, in: self)
-    {
-      response.warnings = [warning]
+    if rule != nil || request.target != nil || hasFlow(job: job) {
+      response.warnings = warnings(.enqueued(id, job: job, request, rule), output).map(\.message)
     }
-    if let target = request.target { response.warnings += warnings(about: target, of: job) }
-    if hasFlow(job: job) { response.warnings += warnings(aboutOptionsOf: request, job: job) }
     return .success(response.encoded())
   }
 
@@ -140,20 +136,10 @@ extension StateMachine {
     let grace = try Bounds.check(span: request.grace, "grace", AttemptCheck.maxGrace)
     let id = try id(request.execution, "execution")
     guard let slot = executions.slot(of: id) else { throw notLive(id, request.execution) }
-    var answered = Rendering.live(self, id)
+    let before = view(ofExecution: id, &output)
     cancel(slot, because: request.reason, grace: grace, &output)
-    if executions.slot(of: id) != nil {
-      answered = Rendering.live(self, id)
-      answered.warnings += Rendering.warnings(aboutCancelling: answered)
-    } else {
-      if answered.watched {
-        answered.warnings.append("the job is watched, so its command is not stopped")
-      }
-      answered.state = .cancelled
-      answered.endTime = time
-      answered.cancelReason = request.reason
-    }
-    return answer(output) { visibility(for: command.principal).view(of: answered).encoded() }
+    return answer(
+      .cancelled(id, before: before, reason: request.reason, principal: command.principal), &output)
   }
 
   func notLive(_ id: RecordID, _ text: String) -> Refusal {

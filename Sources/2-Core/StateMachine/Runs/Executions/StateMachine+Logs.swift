@@ -1,4 +1,4 @@
-import Messages
+import Definitions
 import Units
 
 /// A chunk of an attempt's log, as its worker sent it.
@@ -14,25 +14,6 @@ struct LogChunkReport: Sendable {
   var dropped: UInt64 = 0
   /// Whether this is the last chunk.
   var isLast = false
-}
-
-/// A stored log chunk.
-struct LogRecord {
-  var size: UInt64
-  var dropped: UInt64
-  /// Encoded `carillon.v1.LogLines`.
-  var data: Bytes
-  var listing: JointLogIndex.Listing
-
-  init?(_ bytes: Bytes) {
-    var record = RecordReader(bytes)
-    guard record.byte() == 1 else { return nil }
-    size = record.number()
-    dropped = record.number()
-    data = record.blob()
-    listing = JointLogIndex.Listing(rawValue: record.isAtEnd ? 0 : record.byte())
-    if record.isDamaged { return nil }
-  }
 }
 
 extension StateMachine {
@@ -88,37 +69,4 @@ extension StateMachine {
   public static let maxLogBytes: UInt64 = 1 << 20
   /// The number of bytes by which the last chunk may exceed a log's limit.
   static let lastLogBytes: UInt64 = 1 << 10
-
-  func listLogs(_ request: ListLogsRequest) throws(Failure) -> QueryStep {
-    let id = try queriedID(request.execution, "execution", "execution")
-    let lines = try LogPage(request, of: id)
-    if request.attempt > 0 {
-      guard request.attempt <= UInt32(UInt16.max) else {
-        throw .field("attempt", .fieldInvalid, "attempt \(request.attempt) does not exist")
-      }
-      let isOpen = executions.slot(of: id).map {
-        executions[$0].phase == .running && UInt32(executions[$0].attempt) == request.attempt
-      }
-      let step = lines.step(UInt16(request.attempt), isOpen: isOpen ?? false)
-      guard isOpen == nil, !batches.contains(where: { $0.isUncreated(id) }) else { return step }
-      // Check that the execution still exists, so that a deleted log does not look like an empty
-      // one.
-      return .read(
-        [.get(Keys.key(.finished, id))],
-        QueryRun { found throws(Failure) in
-          _ = try ExecutionReads.finished(id, found)
-          return step
-        })
-    }
-    if let slot = executions.slot(of: id) {
-      return lines.step(
-        max(1, executions[slot].attempt), isOpen: executions[slot].phase == .running)
-    }
-    return .read(
-      [.get(Keys.key(.finished, id))],
-      QueryRun { found throws(Failure) in
-        let ended = try ExecutionReads.finished(id, found)
-        return lines.step(max(1, ended.last.number), isOpen: false)
-      })
-  }
 }

@@ -1,5 +1,6 @@
+import Definitions
 import Messages
-import Units
+package import Units
 
 extension StateMachine {
   /// Creates new executions from ended ones, with the same payloads, a fresh retry budget and the
@@ -151,9 +152,9 @@ extension NewExecution {
 }
 
 /// The link from an execution to the execution that was created by requeuing it.
-enum RequeueLink {
+package enum RequeueLink {
   /// The record of an execution that somebody has dismissed instead. It decodes as no link.
-  static let dismissal: Bytes = [2]
+  package static let dismissal: Bytes = [2]
 
   static func encode(_ id: RecordID) -> Bytes {
     var record = RecordWriter(capacity: 12)
@@ -162,7 +163,7 @@ enum RequeueLink {
     return record.bytes
   }
 
-  static func decode(_ bytes: Bytes) -> RecordID? {
+  package static func decode(_ bytes: Bytes) -> RecordID? {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }
     let id = record.id()

@@ -1,5 +1,6 @@
+import Definitions
 import Messages
-import Units
+package import Units
 
 /// The time limits on an execution from creation to end. Each execution has one such timer, whether
 /// it is waiting, blocked or running.
@@ -38,7 +39,7 @@ extension StateMachine {
   }
 
   /// Returns how long an attempt may continue after its worker has failed to stop a timed-out handler.
-  func maxOverrun(of slot: Int32) -> TimeSpan {
+  package func maxOverrun(of slot: Int32) -> TimeSpan {
     let used = executions[slot].version
     guard version.follows(settled: .overruns), !jobs[version: used].definition.handler.isEmpty,
       !jobs[version: used].definition.policy.usesLauncher

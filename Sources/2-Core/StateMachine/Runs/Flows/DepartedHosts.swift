@@ -1,9 +1,10 @@
+import Definitions
 import Messages
 import Units
 
 /// The last sessions of workers that have left. A target uses them to include hosts that are
 /// currently away.
-struct DepartedHosts: Sendable {
+package struct DepartedHosts: Sendable {
   struct Worker: Sendable {
     var left: Instant
     var session: SessionState
@@ -22,10 +23,14 @@ struct DepartedHosts: Sendable {
   }
 
   /// All sessions in no particular order, or none if there are too many to examine for each job.
-  var sessionsIfFew: [SessionState] { hosts.count <= 100 ? sessions(leftAfter: .epoch) : [] }
+  package var sessionsIfFew: [SessionState] {
+    hosts.count <= 100 ? sessions(leftAfter: .epoch) : []
+  }
 
   /// The host's last sessions, in the order in which they ended.
-  subscript(host: String) -> [SessionState] { hosts[HostTable.key(host)]?.map(\.session) ?? [] }
+  package subscript(host: String) -> [SessionState] {
+    hosts[HostTable.key(host)]?.map(\.session) ?? []
+  }
 
   mutating func remove(host: String, _ output: inout ApplyOutput) {
     if hosts[HostTable.key(host)] != nil { set([], HostTable.key(host), &output) }

@@ -1,10 +1,11 @@
-import Messages
-import Units
+package import Definitions
+package import Messages
+package import Units
 
 /// A parent execution and its members. A flow exists until the parent and all its descendants have
 /// ended.
-struct Flow: Sendable {
-  enum Kind: UInt8, Sendable, CaseIterable {
+package struct Flow: Sendable {
+  package enum Kind: UInt8, Sendable, CaseIterable {
     /// The parent has a handler, which runs after the children. Parents of the other kinds never
     /// run on a worker.
     case children
@@ -14,7 +15,7 @@ struct Flow: Sendable {
     case items
   }
 
-  enum Stage: UInt8, Sendable, CaseIterable {
+  package enum Stage: UInt8, Sendable, CaseIterable {
     /// The flow waits for the parent's start time, its approval, or the enclosing flow.
     case waiting
     /// The flow waits for its turn among the flows of its job.
@@ -25,47 +26,47 @@ struct Flow: Sendable {
   }
 
   /// The part of a flow that changes often.
-  struct Progress: Sendable, Hashable {
+  package struct Progress: Sendable, Hashable {
     /// More retries than any step may have.
     static let noRetries = 10_000
 
-    var stage = Stage.waiting
+    package var stage = Stage.waiting
     /// When the flow is next advanced, or `distantFuture` if it waits for a member to end.
-    var wake = Instant.distantFuture
-    var began = Instant.epoch
+    package var wake = Instant.distantFuture
+    package var began = Instant.epoch
     /// Whether the plan has been turned into members.
-    var hasMembers = false
+    package var hasMembers = false
     /// The parent's final state, once it has ended.
     var parentState = ExecutionState.blocked
     /// Whether the parent's records were deleted before its children had ended.
     var isDeleted = false
-    var wave = 0
+    package var wave = 0
     /// When the current wave starts, or the latest retry of a flow of steps.
-    var waveStart = Instant.epoch
+    package var waveStart = Instant.epoch
     var hostCheck = Instant.epoch
     /// The total size of the flow and all flows below it. Only the top-level flow tracks it.
     var size = FlowSize()
     /// The line in which a queued flow waits.
     var line = FlowLine()
     /// The disabled or frozen job that keeps the flow's next members from starting.
-    var pausedBy = RecordID.none
+    package var pausedBy = RecordID.none
     /// The reason and the grace period of a request to cancel the parent, which its members inherit.
-    var cancelNote = ""
+    package var cancelNote = ""
     var cancelGrace: TimeSpan?
     /// The step that made the flow fail before any member started.
     var obstacle: FailedPart?
     /// The stored size of the ended parts that retention keeps together with this run.
     var partBytes = 0
 
-    var site = RunSite()
-    var stop: FlowStop?
+    package var site = RunSite()
+    package var stop: FlowStop?
     var held = HeldLimits()
     /// The window scopes in which a part of the run has started.
     var startedIn: [UInt64] = []
     /// The retries that a sub-flow has used, or `noRetries` once it has been cancelled.
-    var retries = 0
+    package var retries = 0
     /// The known hosts that a run on all hosts has left out.
-    var omitted: [OmittedHosts] = []
+    package var omitted: [OmittedHosts] = []
 
     fileprivate var hasVersion11Fields: Bool {
       held != HeldLimits() || !startedIn.isEmpty || line.variant != 0
@@ -75,33 +76,33 @@ struct Flow: Sendable {
 
   /// The values that are fixed when the parent is created, including those that its members
   /// inherit.
-  struct Source: Sendable {
-    var kind = Kind.children
-    var job = RecordID.none
-    var top = RecordID.none
+  package struct Source: Sendable {
+    package var kind = Kind.children
+    package var job = RecordID.none
+    package var top = RecordID.none
     /// The parent's flow options.
-    var options = FlowOptions()
-    var payload: Bytes = []
-    var contentType = ""
-    var labels: [Label] = []
-    var principal = ""
-    var otherRequesters: [String] = []
-    var trace = ""
-    var cause = ExecutionCause()
+    package var options = FlowOptions()
+    package var payload: Bytes = []
+    package var contentType = ""
+    package var labels: [Label] = []
+    package var principal = ""
+    package var otherRequesters: [String] = []
+    package var trace = ""
+    package var cause = ExecutionCause()
     /// Whether the payload and the plan exceeded the memory limit for flows, which makes the flow
     /// fail.
-    var isTooLarge = false
+    package var isTooLarge = false
     /// Whether the flow runs all of its job's steps on each host.
-    var runsStepsByHost = false
+    package var runsStepsByHost = false
     /// The job versions that a fixed flow holds: first its own, and then those of its parts.
-    var pins: [VersionPin] = []
+    package var pins: [VersionPin] = []
     /// Whether an enclosing flow holds the versions that this flow needs.
-    var usesOuterPins = false
+    package var usesOuterPins = false
     /// The parent, if it has ended while members were still running or had yet to clean up. It keeps
     /// its deduplication key and its place in its schedule until the flow closes.
-    var endedParent: Boxed<LiveExecution.Decoded>?
+    package var endedParent: Boxed<LiveExecution.Decoded>?
 
-    var policy: Execution.ChildPolicy {
+    package var policy: Execution.ChildPolicy {
       if options.policy != .unspecified { return options.policy }
       return kind == .hosts || kind == .items ? .continue : .failParent
     }
@@ -110,14 +111,48 @@ struct Flow: Sendable {
     var ownPayload: Bytes { options.payloadOwner == .none ? payload : [] }
     var hasSteps: Bool { kind == .steps || runsStepsByHost }
     /// Whether the flow runs the steps of one host.
-    var isHostRun: Bool { kind == .steps && !options.host.isEmpty }
+    package var isHostRun: Bool { kind == .steps && !options.host.isEmpty }
     /// Whether the flow counts against its job's concurrency limit.
     var countsAsRun: Bool { hasSteps && !isHostRun }
+
+    package init(
+      kind: Flow.Kind = Kind.children, job: RecordID = RecordID.none, top: RecordID = RecordID.none,
+      options: FlowOptions = FlowOptions(), payload: Bytes = [], contentType: String = "",
+      labels: [Label] = [], principal: String = "", otherRequesters: [String] = [],
+      trace: String = "", cause: ExecutionCause = ExecutionCause(), isTooLarge: Bool = false,
+      runsStepsByHost: Bool = false, pins: [VersionPin] = [], usesOuterPins: Bool = false,
+      endedParent: Boxed<LiveExecution.Decoded>? = nil
+    ) {
+      self.kind = kind
+      self.job = job
+      self.top = top
+      self.options = options
+      self.payload = payload
+      self.contentType = contentType
+      self.labels = labels
+      self.principal = principal
+      self.otherRequesters = otherRequesters
+      self.trace = trace
+      self.cause = cause
+      self.isTooLarge = isTooLarge
+      self.runsStepsByHost = runsStepsByHost
+      self.pins = pins
+      self.usesOuterPins = usesOuterPins
+      self.endedParent = endedParent
+    }
   }
 
-  var source: Source
-  var progress = Progress()
-  var members: [FlowMember] = []
+  package var source: Source
+  package var progress = Progress()
+  package var members: [FlowMember] = []
+
+  package init(
+    source: Flow.Source, progress: Flow.Progress = Progress(), members: [FlowMember] = []
+  ) {
+    self.source = source
+    self.progress = progress
+    self.members = members
+  }
 }
 
 extension Flow.Progress {

@@ -1,7 +1,8 @@
-import Units
+import Definitions
+package import Units
 
 /// Encodes the members of a closed flow, including all their descendants.
-enum FlowArchive {
+package enum FlowArchive {
   /// Whether the archive belongs to a whole run that completed without a failed part.
   static func hasSucceeded(_ bytes: Bytes) -> Bool { bytes.first == 2 }
 
@@ -12,7 +13,7 @@ enum FlowArchive {
     return record.bytes
   }
 
-  static func decode(_ bytes: Bytes) -> [FlowMember]? {
+  package static func decode(_ bytes: Bytes) -> [FlowMember]? {
     var record = RecordReader(bytes)
     guard (1...2).contains(record.byte()) else { return nil }
     let members = record.members()

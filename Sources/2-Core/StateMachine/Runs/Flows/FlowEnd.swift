@@ -1,25 +1,26 @@
-import Messages
-import Units
+import Definitions
+package import Messages
+package import Units
 
 /// The summary of a flow in the record of its ended parent.
-struct FlowEnd: Sendable, Hashable {
+package struct FlowEnd: Sendable, Hashable {
   static let maxNames = 10
 
-  var kind = Flow.Kind.children
-  var began = Instant.epoch
-  var members = 0
-  var failures = 0
+  package var kind = Flow.Kind.children
+  package var began = Instant.epoch
+  package var members = 0
+  package var failures = 0
   /// The names of the first members that failed, and of the first hosts that stayed away.
-  var failed: [String] = []
-  var away: [String] = []
+  package var failed: [String] = []
+  package var away: [String] = []
   /// The approximate size of the flow's archive, and of the parts that are retained with the run.
   var bytes = 0
   /// The part that made the flow fail.
-  var failedPart: FailedPart?
-  var site = RunSite()
+  package var failedPart: FailedPart?
+  package var site = RunSite()
   /// Whether this is a whole run on many hosts, of which all but one have completed.
-  var lacksOneHost = false
-  var omitted: [OmittedHosts] = []
+  package var lacksOneHost = false
+  package var omitted: [OmittedHosts] = []
 
   func write(to record: inout RecordWriter) {
     let marks: UInt8 = (failedPart == nil ? 0 : 0x80) | (site == RunSite() ? 0 : 0x40)
@@ -44,7 +45,7 @@ struct FlowEnd: Sendable, Hashable {
     if mask & 0x10 != 0 { omitted = .init(from: &record) }
   }
 
-  init(_ flow: Flow) {
+  package init(_ flow: Flow) {
     (kind, began, members) = (flow.source.kind, flow.progress.began, flow.members.count)
     let all = flow.members.causesOfFailure
     (failures, site, omitted) = (all.count, flow.progress.site, flow.progress.omitted)
@@ -88,40 +89,40 @@ extension [FlowMember] {
 }
 
 /// The values of `end_reason` that flows use.
-enum FlowReason {
-  static let childFailed = "CHILD_FAILED"
-  static let stopped = "STOPPED"
+package enum FlowReason {
+  package static let childFailed = "CHILD_FAILED"
+  package static let stopped = "STOPPED"
   static let conditionNotMet = "CONDITION_NOT_MET"
   /// Conditions have skipped all the steps that a step needs, or the step that has its list.
   static let branchSkipped = "BRANCH_SKIPPED"
   /// None of the steps in a cleanup step's `undoes` has started.
   static let nothingToUndo = "NOTHING_TO_UNDO"
   /// The step needs an output or a result that an earlier step did not supply.
-  static let outputMissing = "OUTPUT_MISSING"
-  static let outputDenied = "OUTPUT_DENIED"
+  package static let outputMissing = "OUTPUT_MISSING"
+  package static let outputDenied = "OUTPUT_DENIED"
   /// The step's command uses a name with capital letters, which it receives only with a prefix.
-  static let outputRenamed = "OUTPUT_RENAMED"
+  package static let outputRenamed = "OUTPUT_RENAMED"
   /// The step would receive different values of one output from steps that are not ordered.
-  static let outputAmbiguous = "OUTPUT_AMBIGUOUS"
+  package static let outputAmbiguous = "OUTPUT_AMBIGUOUS"
   /// The step's command needs the run's workspace, but the step leaves the run's host.
-  static let noWorkspace = "NO_WORKSPACE"
+  package static let noWorkspace = "NO_WORKSPACE"
   /// The member failed, and a requeue counts it as completed.
-  static let treatedAsDone = "TREATED_AS_DONE"
+  package static let treatedAsDone = "TREATED_AS_DONE"
   /// A run was cancelled, but one of its cleanup steps did not complete.
-  static let cleanupFailed = "CLEANUP_FAILED"
+  package static let cleanupFailed = "CLEANUP_FAILED"
   static let moduleDeleted = "MODULE_DELETED"
-  static let noHosts = "NO_HOSTS"
-  static let tooLarge = "FLOW_TOO_LARGE"
-  static let hostAway = "HOST_AWAY"
-  static let hostUnsuitable = "HOST_UNSUITABLE"
+  package static let noHosts = "NO_HOSTS"
+  package static let tooLarge = "FLOW_TOO_LARGE"
+  package static let hostAway = "HOST_AWAY"
+  package static let hostUnsuitable = "HOST_UNSUITABLE"
   /// A member's job did not exist when the run was fixed, or has been deleted with its module.
-  static let jobUnavailable = "JOB_UNAVAILABLE"
-  static let stepNotPermitted = "STEP_NOT_PERMITTED"
+  package static let jobUnavailable = "JOB_UNAVAILABLE"
+  package static let stepNotPermitted = "STEP_NOT_PERMITTED"
   /// A child that had not started was cancelled with its parent, or after a sibling failed.
   static let flowEnded = "FLOW_ENDED"
   /// A step's `for_each` does not point to a list.
-  static let notAList = "NOT_A_LIST"
-  static let listTooLong = "LIST_TOO_LONG"
+  package static let notAList = "NOT_A_LIST"
+  package static let listTooLong = "LIST_TOO_LONG"
 
   static func isCausedByPart(_ reason: String) -> Bool {
     reason == childFailed || reason == stopped || reason == cleanupFailed

@@ -1,10 +1,11 @@
-import Messages
-import Units
+package import Definitions
+package import Messages
+package import Units
 
 /// The parts of a step's definition that decide whether it runs and how its outcome counts.
-struct StepRule: Sendable, Hashable {
-  var when = FlowStep.When.success
-  var allowsFailure = false
+package struct StepRule: Sendable, Hashable {
+  package var when = FlowStep.When.success
+  package var allowsFailure = false
   /// Whether the step runs a command of its own, as an execution of the flow's job.
   var isCommand = false
   /// False for a cleanup step that waits for all other steps because it names none.
@@ -15,7 +16,7 @@ struct StepRule: Sendable, Hashable {
   /// A hash of the step's `inputs`, or 0 if it has none.
   var inputs: UInt64 = 0
 
-  var isCleanup: Bool { when != .success }
+  package var isCleanup: Bool { when != .success }
 }
 
 extension StepRule {
@@ -29,8 +30,8 @@ extension StepRule {
 }
 
 /// A child, a step, a host or an item of a flow. The member exists both before and after its execution.
-struct FlowMember: Sendable, Hashable {
-  enum Status: UInt8, Sendable, CaseIterable {
+package struct FlowMember: Sendable, Hashable {
+  package enum Status: UInt8, Sendable, CaseIterable {
     case planned
     /// The member's execution is blocked until the flow begins.
     case held
@@ -40,51 +41,51 @@ struct FlowMember: Sendable, Hashable {
     case skipped
   }
 
-  var kind: Flow.Kind
+  package var kind: Flow.Kind
   /// The name of the step or the host.
-  var name = ""
-  var job = ""
+  package var name = ""
+  package var job = ""
   /// The indexes of the earlier steps that this step needs.
-  var needs: [Int] = []
+  package var needs: [Int] = []
   /// A step's own payload, an item, or a child's `EnqueueRequest` without its children.
-  var input: Bytes = []
-  var wave = 0
+  package var input: Bytes = []
+  package var wave = 0
   /// Whether the parent added this member while it ran, and would therefore add it again in a new
   /// run.
   var isAdded = false
 
-  var status = Status.planned
-  var execution = RecordID.none
+  package var status = Status.planned
+  package var execution = RecordID.none
   /// The execution's final state, once it has ended.
-  var state = ExecutionState.blocked
-  var reason = ""
+  package var state = ExecutionState.blocked
+  package var reason = ""
   /// Whether the member completed before a requeue, and so does not run again.
-  var isKept = false
+  package var isKept = false
   /// The time since which the member's host is known to be away, or the epoch if it is not away.
-  var awaySince = Instant.epoch
+  package var awaySince = Instant.epoch
   /// The `awaySince` of a host for which the run does not wait.
   static let longAgo = Instant.epoch + TimeSpan.seconds(1)
   /// The number of the member's result in the flow's `ResultStores`, or 0 if it has none.
   var result: UInt64 = 0
   var resultBytes = 0
   /// The members of this member's own flow, before that flow is created and after it has closed.
-  var inner: [FlowMember] = []
+  package var inner: [FlowMember] = []
 
-  var rule = StepRule()
+  package var rule = StepRule()
   /// Whether the items of a step with `for_each` are known. They are in `inner`.
   var hasList = false
   /// Whether the member, or a part of it, ended without the approval that it needed.
   var isRejected = false
   /// The beginning of the execution's error message. A step that lacks a value has the value's name
   /// here, and one that is treated as done has the operator's note.
-  var error = ""
+  package var error = ""
 
   /// The host of the member's latest attempt, or empty if it has not started on a worker.
   var ranOn = ""
   /// The site of the run when the member last started, if the member follows its run.
   var site: Boxed<RunSite>?
   /// The values that the step has written to `$CARILLON_OUTPUT`.
-  var outputs: [Label] = []
+  package var outputs: [Label] = []
   /// The terms in the conditions of later steps that are true for this step's result.
   var matches: [StepCondition.Match] = []
   /// Whether the ended member, or a part of it, had an attempt.
@@ -110,24 +111,28 @@ struct FlowMember: Sendable, Hashable {
   }
 
   var workspace: RecordID { site?.value.workspace ?? .none }
-  var isOver: Bool { status == .ended || status == .skipped }
+  package var isOver: Bool { status == .ended || status == .skipped }
   /// Whether the step was skipped as unnecessary, which is neither a failure nor an obstacle to a join.
-  var isBypassed: Bool {
+  package var isBypassed: Bool {
     status == .skipped
       && (reason == FlowReason.conditionNotMet || reason == FlowReason.branchSkipped
         || reason == FlowReason.nothingToUndo)
   }
-  var hasCompleted: Bool { status == .ended && state == .completed }
-  var hasFailed: Bool { status == .ended && state != .completed }
+  package var hasCompleted: Bool { status == .ended && state == .completed }
+  package var hasFailed: Bool { status == .ended && state != .completed }
   /// Whether the member has failed and was not allowed to.
-  var isFailure: Bool { hasFailed && (!rule.allowsFailure || isRejected || hasFailedCleanup) }
+  package var isFailure: Bool {
+    hasFailed && (!rule.allowsFailure || isRejected || hasFailedCleanup)
+  }
   /// Whether this host failed in an earlier run, and the requeue has named only other hosts.
   var isLeftOut: Bool { kind == .hosts && isKept && isFailure }
-  var hasSucceeded: Bool { status == .ended && !isFailure }
+  package var hasSucceeded: Bool { status == .ended && !isFailure }
   /// Whether a requeue keeps the member's outcome. A cancelled step has not had its chance to succeed.
-  var isDone: Bool { hasSucceeded && state != .cancelled }
+  package var isDone: Bool { hasSucceeded && state != .cancelled }
   fileprivate var bytes: Int { input.count + outputs.textBytes + trace.resultValues.textBytes }
-  var label: String { kind == .items ? FanOutList.label(of: input) : name.isEmpty ? job : name }
+  package var label: String {
+    kind == .items ? FanOutList.label(of: input) : name.isEmpty ? job : name
+  }
 
   func variablesHash(in flow: FlowDefinition?) -> UInt64 {
     rule.isCommand ? StepTrace.hash(flow?.environment ?? []) : 0
@@ -189,10 +194,10 @@ extension [FlowMember] {
 
 /// The size of a flow, including all flows below it. It is limited because a requeue carries the
 /// whole flow in one command.
-struct FlowSize: Sendable, Hashable {
-  static let max = FlowSize(members: 20_000, bytes: 2 << 20)
+package struct FlowSize: Sendable, Hashable {
+  package static let max = FlowSize(members: 20_000, bytes: FanOutList.maxBytes)
 
-  var members = 0
+  package var members = 0
   var bytes = 0
 
   var fits: Bool { members <= Self.max.members && bytes <= Self.max.bytes }

@@ -1,31 +1,32 @@
+import Definitions
 package import Messages
-import Units
+package import Units
 
 /// An execution's position in a flow, and its request's options for its own children.
-struct FlowOptions: Sendable, Hashable {
-  var parent = RecordID.none
+package struct FlowOptions: Sendable, Hashable {
+  package var parent = RecordID.none
   /// The execution's index among the members of its parent's flow, or nil until it has joined that
   /// flow.
-  var memberIndex: Int?
+  package var memberIndex: Int?
   var depth = 0
-  var step = ""
+  package var step = ""
   var host = ""
-  var policy = Execution.ChildPolicy.unspecified
-  var target: Target?
+  package var policy = Execution.ChildPolicy.unspecified
+  package var target: Target?
 
   /// The request's own policy and target, if `policy` and `target` include values from the job.
   var requested: Requested?
   /// The host of the outermost fleet run above the execution's parent.
   var forHost = ""
   /// Whether the execution is placed on the host of an enclosing fleet run.
-  var staysOnHost = false
+  package var staysOnHost = false
   /// Whether the execution runs the command of the step `step` of its own job.
-  var isCommandStep = false
+  package var isCommandStep = false
   /// Set if the execution is a step with `for_each`: the maximum number of items that run at the same
   /// time, or 0 for no limit.
   var fanOut: Int?
   /// The item of the nearest enclosing step with `for_each`.
-  var item: Bytes = []
+  package var item: Bytes = []
   /// The position of the execution in that step's list, counting from 1. It is 0 for the parts of
   /// an item.
   var itemNumber = 0
@@ -33,15 +34,15 @@ struct FlowOptions: Sendable, Hashable {
   // The following fields are stored only if `run` is set.
 
   /// The top-level execution, in that execution itself and in its parts at any depth.
-  var run = RecordID.none
+  package var run = RecordID.none
   /// The host to which the run has bound this part, or empty if the part may start on any host.
-  var boundHost = ""
+  package var boundHost = ""
   /// The flow whose host and workspace this part shares, if any.
   var siteOwner = RecordID.none
   var share = RunShare()
   /// The enclosing execution that stores this part's payload, and the size of that payload.
   var payloadOwner = RecordID.none
-  var payloadBytes = 0
+  package var payloadBytes = 0
 
   /// Whether the run follows the rules of that version. See `FlowRules`.
   var followsSixRules = false
@@ -60,9 +61,9 @@ struct FlowOptions: Sendable, Hashable {
   }
 
   /// The host on whose behalf the execution runs, or empty if it is not part of a fleet run.
-  var targetHost: String { forHost.isEmpty ? host : forHost }
+  package var targetHost: String { forHost.isEmpty ? host : forHost }
 
-  var isOwnPart: Bool { !host.isEmpty || isCommandStep || itemNumber > 0 }
+  package var isOwnPart: Bool { !host.isEmpty || isCommandStep || itemNumber > 0 }
 
   /// The options without the values that came from the job.
   var asRequested: FlowOptions {
@@ -80,7 +81,7 @@ struct FlowOptions: Sendable, Hashable {
   // The remaining fields are moved into the flow table when the execution is created.
 
   /// The children in the execution's request, or the members of the flow that it repeats.
-  var plan: [FlowMember] = []
+  package var plan: [FlowMember] = []
   /// The result store that holds the results of the members in `plan`.
   var store = RecordID.none
   /// The execution's own encoded request, if that request names a parent.
@@ -175,11 +176,11 @@ struct FlowOptions: Sendable, Hashable {
 }
 
 extension ExecutionOptions {
-  var isChild: Bool { !isEmpty && flow?.parent ?? .none != .none }
+  package var isChild: Bool { !isEmpty && flow?.parent ?? .none != .none }
 
   /// Whether the execution is a part of a run of the same job: a host, an item, or a step with its own
   /// command. Its parent represents it in approvals, notifications and statistics.
-  var isOwnPart: Bool { !isEmpty && flow?.isOwnPart == true }
+  package var isOwnPart: Bool { !isEmpty && flow?.isOwnPart == true }
 }
 
 extension EnqueueRequest {

@@ -1,7 +1,8 @@
+import Definitions
 import Messages
 
 /// An end of a parent that is postponed until its flow has cleaned up.
-struct FlowStop: Sendable, Hashable {
+package struct FlowStop: Sendable, Hashable {
   /// The state and the reason with which the parent ends, unless a cleanup step fails.
   var state: ExecutionState
   var reason: String

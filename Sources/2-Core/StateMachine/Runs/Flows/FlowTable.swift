@@ -1,4 +1,5 @@
-import Units
+import Definitions
+package import Units
 
 /// Separates the waiting flows of one job, so that a paused queue holds back only its own flows and
 /// urgent flows begin first. Before machine version 10, a job has only one line.
@@ -13,7 +14,7 @@ struct FlowLine: Sendable, Hashable {
 
 /// The live flows, keyed by the id of the parent. Every change goes through a method that also
 /// writes the changed record.
-struct FlowTable: Sendable {
+package struct FlowTable: Sendable {
   /// The memory limit for all flows. Apply cannot read the store, so the payloads that later
   /// members need must stay in memory.
   static let maxBytes = 512 << 20
@@ -26,7 +27,7 @@ struct FlowTable: Sendable {
     var count = 0
   }
 
-  private(set) var all: [RecordID: Flow] = [:]
+  package private(set) var all: [RecordID: Flow] = [:]
   private(set) var bytes = 0
   private var agenda = TimerHeap()
   /// The lines by job and `FlowLine.key`.
@@ -40,22 +41,22 @@ struct FlowTable: Sendable {
   /// Maps a job to the number of its flows of steps that have begun.
   private(set) var running: [RecordID: Int] = [:]
   /// Like `running`, but counts every parent whose steps, hosts, items or children are in progress.
-  private(set) var inProgress: [RecordID: Int] = [:]
+  package private(set) var inProgress: [RecordID: Int] = [:]
   var results = ResultStores()
-  var departed = DepartedHosts()
-  var leftOut = LeftOutHosts()
+  package var departed = DepartedHosts()
+  package var leftOut = LeftOutHosts()
   /// The deleted jobs whose executions have changed in this entry. It is empty between entries.
   var deletedJobs: Set<RecordID> = []
 
-  @inline(__always) var isEmpty: Bool { all.isEmpty }
+  @inline(__always) package var isEmpty: Bool { all.isEmpty }
   var soonest: Instant? { agenda.soonest }
   var jobsWithLines: [RecordID] { lines.keys.sorted() }
 
-  subscript(id: RecordID) -> Flow? { all[id] }
+  package subscript(id: RecordID) -> Flow? { all[id] }
 
   func hasLine(_ job: RecordID) -> Bool { lines[job] != nil }
 
-  func queuedCount(of job: RecordID) -> Int {
+  package func queuedCount(of job: RecordID) -> Int {
     lines[job]?.values.flatMap(\.values).reduce(0) { $0 + $1.count } ?? 0
   }
 

@@ -1,13 +1,14 @@
-import Units
+import Definitions
+package import Units
 
 /// The known hosts that the fleet runs of each job have left out.
-struct LeftOutHosts: Sendable {
-  struct Host: Sendable, Equatable {
+package struct LeftOutHosts: Sendable {
+  package struct Host: Sendable, Equatable {
     var name: Bytes
     /// When a run first left the host out.
-    var since: Instant
+    package var since: Instant
 
-    var text: String { String(decoding: name, as: UTF8.self) }
+    package var text: String { String(decoding: name, as: UTF8.self) }
   }
 
   /// Further hosts are recorded by a later run, once some of these have returned or been forgotten.
@@ -16,7 +17,7 @@ struct LeftOutHosts: Sendable {
   private var jobs: [RecordID: [Host]] = [:]
 
   /// The job's hosts, in the order in which they were left out.
-  subscript(job: RecordID) -> [Host] { jobs[job] ?? [] }
+  package subscript(job: RecordID) -> [Host] { jobs[job] ?? [] }
 
   /// Returns the jobs that have left out a host, sorted by id.
   func jobs(without host: Bytes) -> [RecordID] {

@@ -1,18 +1,19 @@
-import Messages
-import Units
+package import Definitions
+package import Messages
+package import Units
 
 /// One page of the results that an execution receives from its flow, before their bodies are read
 /// from the store.
-struct ResultPage: Sendable, Hashable {
+package struct ResultPage: Sendable, Hashable {
   private static let maxItems = 100
   private static let maxBytes = 256 << 10
 
   private var items: [ChildResult] = []
   /// The store key for each item. If a member has no result body, there is no record under its key.
-  private(set) var keys: [Bytes] = []
-  private(set) var nextToken = ""
+  package private(set) var keys: [Bytes] = []
+  package private(set) var nextToken = ""
   /// For a cleanup step and its parts, the outcome of the step's flow.
-  fileprivate(set) var outcome: ExecutionState?
+  package fileprivate(set) var outcome: ExecutionState?
   private let store: RecordID
   private let first: Int
   private let isLease: Bool
@@ -89,7 +90,7 @@ struct ResultPage: Sendable, Hashable {
   var isEmpty: Bool { keys.isEmpty && nextToken.isEmpty && outcome == nil }
 
   /// - Parameter values: the stored value for each of `keys`.
-  func results(_ values: some Sequence<Bytes?>) -> [ChildResult] {
+  package func results(_ values: some Sequence<Bytes?>) -> [ChildResult] {
     zip(items, values).map { item, value in
       guard let value, let body = try? ChildResult(decoding: value) else { return item }
       var item = item
@@ -126,34 +127,5 @@ extension StateMachine {
     }
     if let flow = flows[id] { page.add(childrenOf: flow) }
     return page.isEmpty ? nil : page
-  }
-
-  func listChildResults(_ request: ListChildResultsRequest, _ principal: String?) throws(Failure)
-    -> QueryStep
-  {
-    let id = try queriedID(request.execution, "execution", "execution")
-    let session = try queriedID(request.session, "session", "session")
-    if let principal, standing(of: principal, in: session) == .foreign {
-      return .refused(.foreignSession)
-    }
-    guard let slot = lease(id, RecordID(request.token), session) else {
-      throw Failure(
-        .failedPrecondition, .leaseLost,
-        "the session holds no lease on execution \(id) with this token")
-    }
-    guard let first = request.pageToken.isEmpty ? 0 : Int(request.pageToken), first >= 0 else {
-      throw .field(
-        "page_token", .pageTokenInvalid,
-        "invalid page token: use the token from the lease or from the previous page")
-    }
-    guard let page = resultPageByRules(for: slot, from: first) else { return .answer([]) }
-    return .read(
-      page.keys.map { .get($0) },
-      QueryRun { found in
-        .answer(
-          ListChildResultsResponse(
-            children: page.results(found.map { $0.first?.value }), nextPageToken: page.nextToken
-          ).encoded())
-      })
   }
 }

@@ -1,3 +1,4 @@
+import Definitions
 import Units
 
 /// Copies of the results that later members of a flow receive, so that they survive when retention

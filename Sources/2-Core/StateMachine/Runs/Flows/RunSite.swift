@@ -1,13 +1,14 @@
+import Definitions
 import Units
 
 /// Where a flow of steps runs.
-struct RunSite: Sendable, Hashable {
+package struct RunSite: Sendable, Hashable {
   static let maxLostHosts = 10
 
   /// The run's host. It is empty until a step starts, and again while the run is moving.
-  var host = ""
+  package var host = ""
   /// The hosts that the run has lost, oldest first.
-  var lostHosts: [String] = []
+  package var lostHosts: [String] = []
   /// The first run that used the flow's workspace, if it has one.
   var workspace = RecordID.none
   /// A part of the workspace's name, because ids repeat among clusters and after a restore.

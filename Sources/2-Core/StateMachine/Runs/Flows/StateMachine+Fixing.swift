@@ -1,8 +1,9 @@
+import Definitions
 import Messages
 import Units
 
 /// A job version that a flow keeps in memory until it closes.
-struct VersionPin: Sendable, Hashable {
+package struct VersionPin: Sendable, Hashable {
   var job: RecordID
   var version: UInt64
 }
@@ -11,8 +12,8 @@ struct VersionPin: Sendable, Hashable {
 /// the job versions of that moment, whatever is edited, deployed or deleted.
 extension StateMachine {
   /// What an execution runs once it is fixed.
-  struct FixedDefinition {
-    var version: Int32
+  package struct FixedDefinition {
+    package var version: Int32
     /// The job's placement, to which the execution's own placement is added.
     var placement: Placement
     /// The execution's flow options merged with those of `version`, if it has steps or hosts.
@@ -20,7 +21,7 @@ extension StateMachine {
   }
 
   /// Returns what the execution runs if it is fixed now, or what it was fixed to.
-  func fixedDefinition(of slot: Int32) -> FixedDefinition {
+  package func fixedDefinition(of slot: Int32) -> FixedDefinition {
     let live = executions[slot]
     let source = flows[live.id].flatMap { $0.source.kind == .children ? nil : $0.source }
     if let placement = live.placement?.fixed {

@@ -1,15 +1,16 @@
+package import Definitions
 public import Messages
 public import Units
 
 /// Rejects flows that cannot run, before any part of them is created.
 extension StateMachine {
-  func flowDefinition(of job: Int32) -> FlowDefinition? {
+  package func flowDefinition(of job: Int32) -> FlowDefinition? {
     jobs[version: jobs[job: job].current].definition.policy.flow?.value
   }
 
   /// Returns the execution's flow options merged with its job's, and the kind of flow that they
   /// define.
-  func resolveFlow(of new: NewExecution) -> (options: FlowOptions, kind: Flow.Kind) {
+  package func resolveFlow(of new: NewExecution) -> (options: FlowOptions, kind: Flow.Kind) {
     let own = new.options.flow?.asRequested ?? FlowOptions()
     var options = own
     let kind = merge(flowDefinition(of: new), into: &options, isBoot: new.origin == .boot)
@@ -56,18 +57,8 @@ extension StateMachine {
     !new.options.isEmpty || hasFlow(job: new.job)
   }
 
-  func hasFlow(job: Int32) -> Bool {
+  package func hasFlow(job: Int32) -> Bool {
     jobs[version: jobs[job: job].current].definition.policy.flow != nil
-  }
-
-  /// Returns warnings about target fields that have no effect. `Services` cannot produce these,
-  /// because the effect of a target without a mode depends on the job.
-  func warnings(about target: Target, of job: Int32) -> [String] {
-    let merged = target.over(flowDefinition(of: job)?.target)
-    let launcher = jobs[version: jobs[job: job].current].definition.message.launcher
-    return merged.warnings(forLauncher: launcher)
-      + (target.mode == .unspecified ? merged.ignoredFieldWarnings : [])
-      + merged.fieldsWithoutWaves.map(\.warning)
   }
 
   // MARK: Definitions
@@ -89,7 +80,7 @@ extension StateMachine {
   }
 
   /// Returns the names of the jobs that these steps run, at any depth.
-  func jobsOfSteps(_ steps: [FlowStep]) -> [String] {
+  package func jobsOfSteps(_ steps: [FlowStep]) -> [String] {
     var (names, seen, open) = ([String](), Set<String>(), steps)
     while let step = open.popLast() {
       let name = step.jobName
@@ -225,8 +216,8 @@ extension StateMachine {
       guard case .payload(let path) = step.listSource else { continue }
       let json = step.payload.isEmpty ? payload : step.payload
       do {
-        _ = try FanOutList.members(
-          at: FanOutList.path(path, in: json, at: version), in: json, job: "", maxCount: maxCount)
+        _ = try FanOutList.items(
+          at: FanOutList.path(path, in: json, at: version), in: json, maxCount: maxCount)
       } catch {
         let rule: FlowRefusal.Rule = error == .notAList ? .notAList : .listTooLong
         throw .flow(FlowRefusal(rule, field, names: [step.name, step.forEach], limit: maxCount))
@@ -329,5 +320,32 @@ private struct StepWalk {
     }
     known[job] = found
     return found
+  }
+}
+
+extension FlowCheck {
+  static func members(of request: EnqueueRequest, _ path: String) throws(Refusal) -> [FlowMember] {
+    let count = descendants(of: request)
+    guard count <= maxChildren else {
+      throw .tooMany("\(path)children", count: count, maximum: maxChildren)
+    }
+    return try members(of: request, path, depth: 1)
+  }
+
+  private static func members(
+    of request: EnqueueRequest, _ path: String, depth: Int
+  ) throws(Refusal) -> [FlowMember] {
+    try request.children.enumerated().map { index, child throws(Refusal) in
+      let job = child.job.prefix(bytes: 255)
+      guard depth <= maxDepth else {
+        throw .flow(FlowRefusal(.tooDeep, "children", names: [job], limit: maxDepth))
+      }
+      let path = "\(path)children[\(index)]."
+      if !child.parent.isEmpty { throw .flow(FlowRefusal(.notForChild, "\(path)parent")) }
+      if child.validateOnly { throw .flow(FlowRefusal(.notForChild, "\(path)validate_only")) }
+      return FlowMember(
+        kind: .children, job: job, input: try stored(child: child, path),
+        inner: try members(of: child, path, depth: depth + 1))
+    }
   }
 }

@@ -1,5 +1,6 @@
+import Definitions
 import Messages
-import Units
+package import Units
 
 /// Links new executions into flows, as parents and as children.
 extension StateMachine {
@@ -116,7 +117,7 @@ extension StateMachine {
     }
   }
 
-  func hasBegunFlow(_ id: RecordID) -> Bool {
+  package func hasBegunFlow(_ id: RecordID) -> Bool {
     !flows.isEmpty && flows[id]?.progress.began ?? .epoch != .epoch
   }
 

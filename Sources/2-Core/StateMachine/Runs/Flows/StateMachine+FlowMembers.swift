@@ -1,10 +1,11 @@
+import Definitions
 import Messages
-import Units
+package import Units
 
 /// Creates the executions of a flow's steps, hosts, items and children.
 extension StateMachine {
   /// Returns the parent of a flow. If it has ended while parts remain, returns its last state.
-  func parentExecution(of id: RecordID) -> LiveExecution? {
+  package func parentExecution(of id: RecordID) -> LiveExecution? {
     if let slot = executions.slot(of: id) { return executions[slot] }
     guard let ended = flows[id]?.source.endedParent?.value, let job = jobs.slot(of: ended.job),
       let version = jobs.version(ended.version, of: job),

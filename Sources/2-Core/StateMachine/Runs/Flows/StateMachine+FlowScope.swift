@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -75,7 +76,7 @@ extension StateMachine {
       let request: UpdateScheduleRequest = try command.request()
       guard let new = request.schedule, let index = try? scheduleIndex(new.reference) else { break }
       schedule = try? ScheduleValidation.merge(
-        Rendering.schedule(self, index), new, request.updateMask, at: version)
+        Rendering.definition(of: schedules[index]), new, request.updateMask, at: version)
     default: break
     }
     return schedule.flatMap { $0.priority == 0 && $0.queue.isEmpty ? $0.payload : nil }

@@ -1,5 +1,6 @@
-import Messages
-import Units
+import Definitions
+package import Messages
+package import Units
 
 /// Decides when a flow begins, and pauses it while its job is disabled or frozen.
 extension StateMachine {
@@ -140,7 +141,7 @@ extension StateMachine {
   }
 
   /// Returns the first claim of a queued flow whose free units are left to work that is ahead of it.
-  func yieldedClaim(of slot: Int32, _ wanted: HeldLimits) -> PoolClaim? {
+  package func yieldedClaim(of slot: Int32, _ wanted: HeldLimits) -> PoolClaim? {
     let id = executions[slot].id
     let rank = (flows[id]?.progress.line.priority ?? 0, id)
     return wanted.pools.first {
@@ -187,7 +188,7 @@ extension StateMachine {
 
   /// Returns the parent, at this level or above, whose job is disabled or frozen. While there is
   /// one, the flow starts no further step or wave.
-  func pausedParent(of id: RecordID) -> Int32? {
+  package func pausedParent(of id: RecordID) -> Int32? {
     guard version.follows(settled: .pausesStopFlows) else { return nil }
     var id = id
     while let source = flows[id]?.source, let slot = executions.slot(of: id),
@@ -217,7 +218,7 @@ extension StateMachine {
 }
 
 extension Admission.WaitReason {
-  var stopsFlows: Bool {
+  package var stopsFlows: Bool {
     switch self {
     case .notBefore, .held, .frozen, .window, .queuePaused, .jobDisabled, .jobOutOfService: true
     default: false

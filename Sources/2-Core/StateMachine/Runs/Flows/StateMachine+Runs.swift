@@ -1,4 +1,5 @@
-import Units
+import Definitions
+package import Units
 
 /// Relates the parts of a flow to the run that they belong to.
 extension StateMachine {
@@ -12,7 +13,7 @@ extension StateMachine {
 
   /// Returns whether a purge leaves the execution alone, because its flow has begun.
   /// - Parameter known: the answers for the top-level flows that were already examined.
-  func isSparedByPurge(_ slot: Int32, known: inout [RecordID: Bool]) -> Bool {
+  package func isSparedByPurge(_ slot: Int32, known: inout [RecordID: Bool]) -> Bool {
     guard !flows.isEmpty, !mutations.contains(.purgesBegunRuns) else { return false }
     let top = top(of: executions[slot].id)
     guard flows[top] != nil else { return false }
@@ -24,7 +25,7 @@ extension StateMachine {
   /// Returns whether a cancellation of waiting work leaves the execution alone, because a part of its
   /// flow has started. Unless `states` includes BLOCKED, it may still remove single children, and single
   /// hosts or items while others run. `started` and `busy` cache the answers for flows.
-  func isSparedByCancellation(
+  package func isSparedByCancellation(
     _ slot: Int32, of states: UInt8, _ started: inout [RecordID: Bool],
     _ busy: inout [RecordID: Bool]
   ) -> Bool {
@@ -75,7 +76,7 @@ extension StateMachine {
   }
 
   /// Returns the execution itself, or if its flow is ending, a part that the flow still waits for.
-  func firstLiveSlot(under id: RecordID) -> Int32? {
+  package func firstLiveSlot(under id: RecordID) -> Int32? {
     guard flows[id]?.progress.stop != nil || executions.slot(of: id) == nil else {
       return executions.slot(of: id)
     }
@@ -92,7 +93,7 @@ extension StateMachine {
   }
 
   /// Divides `liveRuns` into those that wait and those that are in progress.
-  func runCounts(of job: Int32) -> (waiting: UInt64, running: UInt64) {
+  package func runCounts(of job: Int32) -> (waiting: UInt64, running: UInt64) {
     let live = liveRuns(of: job)
     let running = min(live, runningRuns(of: job))
     return (UInt64(max(0, live - running)), UInt64(max(0, running)))

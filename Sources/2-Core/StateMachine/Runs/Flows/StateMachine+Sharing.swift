@@ -1,5 +1,6 @@
+import Definitions
 import Messages
-import Units
+package import Units
 
 /// Passes a run's pool units, its payload and its exemption from queue windows on to its parts.
 extension StateMachine {
@@ -65,7 +66,7 @@ extension StateMachine {
 extension ExecutionOptions {
   /// The execution whose payload record also holds the payload of this part, if there is one.
   @inline(__always)
-  var payloadOwner: RecordID? {
+  package var payloadOwner: RecordID? {
     isEmpty ? nil : flow.flatMap { $0.payloadOwner == .none ? nil : $0.payloadOwner }
   }
 }

@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -36,6 +37,11 @@ extension StateMachine {
     else { return }
     setList(of: &member, at: path, in: step.payload.isEmpty ? source.payload : step.payload)
   }
+
+  /// Returns the definition that a live flow runs.
+  func definition(ofFlow id: RecordID) -> FlowDefinition? {
+    parentExecution(of: id).flatMap { jobs[version: $0.version].definition.policy.flow?.value }
+  }
 }
 
 extension FlowDefinition {
@@ -59,33 +65,10 @@ extension FlowMember {
   }
 }
 
-extension FlowStep {
-  fileprivate var statesUndoes: Bool { undoesNothing || undoesAll || !undoes.isEmpty }
-}
-
-extension FlowCheck {
-  /// Checks that only cleanup steps declare what they undo, and that they depend on those steps.
-  static func undoes(of job: Job, _ path: String) throws(Refusal) {
-    guard job.steps.contains(where: \.statesUndoes),
-      let flow = FlowDefinition(job)
-    else { return }
-    let members = flow.members(for: flow.wholeRunSteps, job: job.name)
-    for (index, step) in job.steps.enumerated() where step.statesUndoes {
-      let key = field(path, index, "undoes")
-      guard step.isCleanup else { throw .flow(FlowRefusal(.cannotUndo, key, names: [step.name])) }
-      if step.undoesNothing, !step.undoes.isEmpty { throw .exclusive(key, other: "undoes_nothing") }
-      if step.undoesAll, step.undoesNothing || !step.undoes.isEmpty {
-        throw .exclusive(key, other: "undoes_all")
-      }
-      let before = members.firstIndex { $0.name == step.name }.map(members.ancestors) ?? []
-      var seen: Set<String> = []
-      for name in step.undoes {
-        guard before.contains(where: { members[$0].name == name && !members[$0].rule.isCleanup })
-        else {
-          throw .flow(FlowRefusal(.cannotUndo, key, names: [step.name, name.prefix(bytes: 255)]))
-        }
-        guard seen.insert(name).inserted else { throw .givenTwice(key, name: name) }
-      }
-    }
+extension JobDefinition {
+  /// Returns the step whose command an execution of this definition runs, if it runs one.
+  func commandStep(of options: ExecutionOptions) -> FlowStep? {
+    guard let flow = options.flow, flow.isCommandStep else { return nil }
+    return steps.first { $0.name == flow.step }
   }
 }

@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -9,8 +10,8 @@ extension StateMachine {
   func setList(of member: inout FlowMember, at path: [Bytes], in json: Bytes) {
     let path = FanOutList.path(path, in: json, at: version)
     do {
-      member.inner = try FanOutList.members(
-        at: path, in: json, job: member.job, maxCount: Int(settings.flowWidth))
+      member.inner = try FanOutList.items(at: path, in: json, maxCount: Int(settings.flowWidth))
+        .map { [job = member.job] in FlowMember(kind: .items, job: job, input: $0) }
       member.hasList = true
     } catch {
       member.reason = error.reason
@@ -172,4 +173,8 @@ extension StateMachine {
     state == .timeout
       || flows[flow.source.options.parent].map { hasTimedOut($0, $0.progress.parentState) } == true
   }
+}
+
+extension FanOutList.Problem {
+  var reason: String { self == .notAList ? FlowReason.notAList : FlowReason.listTooLong }
 }

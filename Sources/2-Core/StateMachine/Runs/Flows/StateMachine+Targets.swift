@@ -1,5 +1,6 @@
-import Messages
-import Units
+import Definitions
+package import Messages
+package import Units
 
 /// Selects the hosts of a fleet run, and runs them in waves.
 extension StateMachine {
@@ -19,12 +20,21 @@ extension StateMachine {
   }
 
   /// The work that the hosts of a fleet run must be able to do.
-  struct HostSearch {
-    var version: Int32
-    var queue: Int32
-    var placement: PlacementRule?
+  package struct HostSearch {
+    package var version: Int32
+    package var queue: Int32
+    package var placement: PlacementRule?
     /// False if the search is for the hosts that could run a part without a target.
-    var isFleet = true
+    package var isFleet = true
+
+    package init(
+      version: Int32, queue: Int32, placement: PlacementRule? = nil, isFleet: Bool = true
+    ) {
+      self.version = version
+      self.queue = queue
+      self.placement = placement
+      self.isFleet = isFleet
+    }
   }
 
   /// Returns the work that a search is for. Unnamed added hosts are included only if all the work that
@@ -57,7 +67,7 @@ extension StateMachine {
 
   /// Returns one member per host, or none if there are too few hosts. Hosts that are away come
   /// last, so that they do not delay the others.
-  func hostMembers(for search: HostSearch, _ target: Target, after earlier: [FlowMember])
+  package func hostMembers(for search: HostSearch, _ target: Target, after earlier: [FlowMember])
     -> [FlowMember]
   {
     let before = Dictionary(earlier.map { (Bytes($0.name.utf8), $0) }) { first, _ in first }
@@ -152,7 +162,7 @@ extension StateMachine {
 
   /// Returns the added hosts that the selectors ask for, but that cannot do the work. A run on all hosts
   /// fails there, because it would otherwise report success for a host that it has left out.
-  func unsuitableHosts(_ search: HostSearch) -> [AddedHost] {
+  package func unsuitableHosts(_ search: HostSearch) -> [AddedHost] {
     guard !hosts.added.all.isEmpty,
       case let kind = jobs.kindName(search.version, search.queue, search.placement),
       let requirements = kind.requirements, requirements.namesHosts
@@ -249,7 +259,7 @@ extension StateMachine {
     flows.wake(id, at: check, &output)
   }
 
-  func isHostAway(of child: RecordID) -> Bool {
+  package func isHostAway(of child: RecordID) -> Bool {
     // After a restore, workers need time to reconnect.
     guard heldSince == nil, let slot = executions.slot(of: child),
       executions[slot].phase == .waiting

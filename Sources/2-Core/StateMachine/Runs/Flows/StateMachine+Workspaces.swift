@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -45,33 +46,5 @@ extension StateMachine {
   func hasLostWorkspace(_ member: FlowMember) -> Bool {
     guard let site = member.site?.value, site.workspace != .none else { return false }
     return site.keptUntil <= time || !knows(host: site.host)
-  }
-
-  func checkWorkspaces(_ request: CheckWorkspacesRequest, _ principal: String?) throws(Failure)
-    -> QueryStep
-  {
-    let session = try queriedID(request.session, "session", "session")
-    if let principal, standing(of: principal, in: session) == .foreign {
-      return .refused(.foreignSession)
-    }
-    guard let host = sessions.index(of: session).map({ sessions[$0].hostLabel }) else {
-      throw Failure(.notFound, .notFound, "session \(session) does not exist")
-    }
-    guard request.runs.count <= 1_000 else {
-      return .refused(.tooMany("runs", count: request.runs.count, maximum: 1_000))
-    }
-    // A worker learns only about the runs of its own host.
-    let runs = request.runs.compactMap { RecordID(text: $0) }
-    let live = runs.filter { flows[$0]?.progress.site.host == host }.map(\.text)
-    let ended = runs.filter { flows[$0] == nil }
-    return .read(ended.map { StoreRead.get(Keys.key(.finished, $0)) }[...], perRound: 250) {
-      found in
-      let completed = zip(ended, found).filter { _, records in
-        let record = records.first.flatMap { FinishedExecution($0.value) }
-        return record?.state == .completed && record?.flow?.value.site.host == host
-      }
-      let response = CheckWorkspacesResponse(liveRuns: live, completedRuns: completed.map(\.0.text))
-      return .answer(response.encoded())
-    }
   }
 }

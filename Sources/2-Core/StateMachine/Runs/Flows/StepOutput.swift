@@ -2,9 +2,9 @@ import Messages
 import Units
 
 /// The value of one output name, after the outputs of several steps have been merged.
-struct StepOutput {
+package struct StepOutput {
   /// The limit on a value that a sub-flow or a step with items returns. Linux allows 128 KiB.
-  static let maxReturnedBytes = 64 << 10
+  package static let maxReturnedBytes = 64 << 10
 
   var name: String
   /// Nil if the name has no single value.

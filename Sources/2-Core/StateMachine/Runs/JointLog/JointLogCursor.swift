@@ -1,3 +1,4 @@
+package import Definitions
 package import Messages
 package import Units
 
@@ -8,26 +9,26 @@ package import Units
 /// offset. The entries of the index follow.
 package struct JointLogCursor: Hashable, Comparable, Sendable {
   /// The execution of an unlisted chunk, or `indexed`.
-  var execution = RecordID.none
-  var attempt: UInt16 = 0
+  package var execution = RecordID.none
+  package var attempt: UInt16 = 0
   /// The offset of an unlisted chunk, or the sequence number of an index entry.
-  var offset: UInt64 = 0
+  package var offset: UInt64 = 0
   /// The number of the chunk's lines that are before the position.
-  var line: UInt32 = 0
+  package var line: UInt32 = 0
 
   private static let indexed = RecordID(UInt64.max)
   private static let mark = "j"
 
   package static let start = JointLogCursor()
-  static let indexStart = JointLogCursor(sequence: 1)
-  static let end = JointLogCursor(sequence: .max - 1)
+  package static let indexStart = JointLogCursor(sequence: 1)
+  package static let end = JointLogCursor(sequence: .max - 1)
 
-  var isIndexed: Bool { execution == Self.indexed }
-  var chunk: Self { Self(execution: execution, attempt: attempt, offset: offset) }
-  var nextChunk: Self { Self(execution: execution, attempt: attempt, offset: offset &+ 1) }
+  package var isIndexed: Bool { execution == Self.indexed }
+  package var chunk: Self { Self(execution: execution, attempt: attempt, offset: offset) }
+  package var nextChunk: Self { Self(execution: execution, attempt: attempt, offset: offset &+ 1) }
 
   /// The key of the index entry or of the unlisted chunk.
-  func key(in run: RecordID) -> Bytes {
+  package func key(in run: RecordID) -> Bytes {
     Keys.log(isIndexed ? run : execution, attempt: attempt, offset: offset)
   }
 
@@ -42,23 +43,32 @@ package struct JointLogCursor: Hashable, Comparable, Sendable {
     "\(Self.mark)\(run)-\(isIndexed ? "" : execution.text)-\(attempt)-\(offset)-\(line)"
   }
 
-  func write(to record: inout RecordWriter) {
+  package func write(to record: inout RecordWriter) {
     record.id(execution)
     for number in [UInt64(attempt), offset, UInt64(line)] { record.number(number) }
+  }
+
+  package init(
+    execution: RecordID = RecordID.none, attempt: UInt16 = 0, offset: UInt64 = 0, line: UInt32 = 0
+  ) {
+    self.execution = execution
+    self.attempt = attempt
+    self.offset = offset
+    self.line = line
   }
 }
 
 extension JointLogCursor {
   init(sequence: UInt64) { self.init(execution: Self.indexed, offset: sequence) }
 
-  init(from record: inout RecordReader) {
+  package init(from record: inout RecordReader) {
     self.init(
       execution: record.id(), attempt: UInt16(truncatingIfNeeded: record.number()),
       offset: record.number(), line: UInt32(truncatingIfNeeded: record.number()))
   }
 
   /// Returns the position before the log chunk or, if `attempt` is 0, the index entry with this key.
-  init?(key: Bytes) {
+  package init?(key: Bytes) {
     guard let id = Keys.id(key), let offset = Keys.logOffset(key) else { return nil }
     let attempt = UInt16(key[9]) << 8 | UInt16(key[10])
     self.init(execution: attempt == 0 ? Self.indexed : id, attempt: attempt, offset: offset)

@@ -1,19 +1,20 @@
-import Units
+import Definitions
+package import Units
 
 /// The order of a flow's joint log. It has one entry for each log chunk of the flow's parent and of
 /// every execution below it, in the order in which the cluster stored them.
 ///
 /// The entries use the keys of the parent's log under attempt 0, which no attempt has, so they are
 /// deleted with that log.
-enum JointLogIndex {
-  struct Entry: Sendable {
-    var chunk: JointLogCursor
+package enum JointLogIndex {
+  package struct Entry: Sendable {
+    package var chunk: JointLogCursor
     /// The size of the chunk's record.
-    var bytes = 0
+    package var bytes = 0
     /// The name of the part, relative to the flow's parent.
-    var part = ""
+    package var part = ""
     /// The jobs of the part and of the executions between it and the flow's parent.
-    var jobs: [RecordID] = []
+    package var jobs: [RecordID] = []
 
     func encoded() -> Bytes {
       var record = RecordWriter(capacity: 48 + part.utf8.count)
@@ -25,7 +26,7 @@ enum JointLogIndex {
       return record.bytes
     }
 
-    static func decode(_ bytes: Bytes) -> Entry? {
+    package static func decode(_ bytes: Bytes) -> Entry? {
       var record = RecordReader(bytes)
       guard record.byte() == 2 else { return nil }
       let entry = Entry(
@@ -36,22 +37,26 @@ enum JointLogIndex {
   }
 
   /// The indexes that list a log chunk.
-  struct Listing: OptionSet, Sendable {
-    let rawValue: UInt8
+  package struct Listing: OptionSet, Sendable {
+    package let rawValue: UInt8
 
     /// The index of the execution's own flow.
-    static let own = Listing(rawValue: 1)
+    package static let own = Listing(rawValue: 1)
     /// The indexes of all flows above the execution.
-    static let enclosing = Listing(rawValue: 2)
+    package static let enclosing = Listing(rawValue: 2)
+
+    package init(rawValue: UInt8) { self.rawValue = rawValue }
   }
 
   /// The key of a marker that exists if the index lists every chunk of the joint log.
-  static func completeKey(of run: RecordID) -> Bytes { Keys.log(run, attempt: 0, offset: 0) }
+  package static func completeKey(of run: RecordID) -> Bytes {
+    Keys.log(run, attempt: 0, offset: 0)
+  }
 }
 
 extension FlowMember {
   /// The member's name in a joint log. Children are numbered, because many may run the same job.
-  func partName(at index: Int) -> String {
+  package func partName(at index: Int) -> String {
     let label = label
     return kind == .children || label.isEmpty ? "\(label)#\(index + 1)" : label
   }

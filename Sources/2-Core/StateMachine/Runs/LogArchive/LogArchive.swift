@@ -1,24 +1,27 @@
+import Definitions
 package import Messages
-import Units
+package import Units
 
 /// The buckets that hold logs, and the progress of moving logs there (decision 0078).
 package struct LogArchive: Equatable, Sendable {
   package struct Bucket: Equatable, Sendable {
-    var id: UInt64
+    package var id: UInt64
     package var location: LogBucket
     /// Whether the objects belong to the cluster that this one was restored from.
-    var isInherited = false
+    package var isInherited = false
     /// The number of objects that exist or may exist.
-    var objects = 0
+    package var objects = 0
     /// Whether a probe has succeeded since the last failure or change of the settings.
-    var isReady = false
+    package var isReady = false
     package var error = ""
 
-    func isCurrent(_ setting: LogBucket) -> Bool { !isInherited && location.url == setting.url }
+    package func isCurrent(_ setting: LogBucket) -> Bool {
+      !isInherited && location.url == setting.url
+    }
   }
 
   /// A smaller log stays in the cluster, where it costs less than the requests for an object.
-  static let minBytes: UInt64 = 1 << 10
+  package static let minBytes: UInt64 = 1 << 10
   static let maxBuckets = 16
 
   /// Increases with every change, so that no command applies after the state that it was based on.
@@ -26,14 +29,14 @@ package struct LogArchive: Equatable, Sendable {
   /// The current bucket, and former ones that still have objects.
   package var buckets: [Bucket] = []
   /// The ids of executions that may have ended, without being queued, before the bucket was set.
-  var unqueued: Range<UInt64> = 0..<0
+  package var unqueued: Range<UInt64> = 0..<0
 
   /// The queue is ordered by end time. Deleted executions come first, under the epoch.
-  static func queueKey(_ id: RecordID, ended: Instant = .epoch) -> Bytes {
+  package static func queueKey(_ id: RecordID, ended: Instant = .epoch) -> Bytes {
     Keys.key(.logQueue, UInt64(clamping: ended.microseconds), id.rawValue)
   }
 
-  func encoded() -> Bytes {
+  package func encoded() -> Bytes {
     var record = RecordWriter()
     record.byte(1)
     for number in [revision, unqueued.lowerBound, unqueued.upperBound] { record.number(number) }
@@ -133,5 +136,16 @@ extension StateMachine {
       change.value.isEmpty ? output.delete(change.key) : output.put(change.key, change.value)
     }
     return .success([])
+  }
+}
+
+extension StoreRecord {
+  package var kind: Keys.Kind? { key.first.flatMap(Keys.Kind.init) }
+
+  package static func list(_ bytes: ArraySlice<UInt8>) -> [StoreRecord]? {
+    var reader = RecordReader(bytes)
+    let all = (0..<reader.items()).map { _ in StoreRecord(key: reader.blob(), value: reader.blob())
+    }
+    return reader.isDamaged ? nil : all
   }
 }

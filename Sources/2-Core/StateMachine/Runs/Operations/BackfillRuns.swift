@@ -1,23 +1,24 @@
+package import Definitions
 import Messages
-import Units
+package import Units
 
 /// The runs that a backfill has started. The operation's `done` and `failed` count the ended ones.
-struct BackfillRuns: Hashable, Sendable {
-  struct FailedRun: Hashable, Sendable {
-    let due: Instant
-    let execution: RecordID
-    let state: ExecutionState
+package struct BackfillRuns: Hashable, Sendable {
+  package struct FailedRun: Hashable, Sendable {
+    package let due: Instant
+    package let execution: RecordID
+    package let state: ExecutionState
     /// The requeue that has completed the run, if any.
-    var completedAs = RecordID.none
+    package var completedAs = RecordID.none
   }
 
   static let maxListed = 100
 
-  var live: UInt64 = 0
+  package var live: UInt64 = 0
   /// Whether the backfill starts no more runs, and only waits for the live ones.
-  var isClosed = false
+  package var isClosed = false
   /// The first runs that ended without completing.
-  var failed: [FailedRun] = []
+  package var failed: [FailedRun] = []
 }
 
 extension BackfillRuns {

@@ -1,3 +1,4 @@
+public import Definitions
 public import Units
 
 /// An operation's request and its progress. Any leader can resume the operation from this record.
@@ -19,29 +20,29 @@ public struct OperationRecord: Hashable, Sendable {
   public let spec: OperationSpec
   /// The principal who started the operation. Each step uses the permissions that this principal
   /// has at that time.
-  let creator: String
-  let created: Instant
-  var updated: Instant
+  package let creator: String
+  package let created: Instant
+  package var updated: Instant
   public internal(set) var state = State.running
   /// Increases with every change. Each step names the version, so that no step is applied twice.
   public internal(set) var version: UInt64 = 1
-  var tally: Tally
-  var done: UInt64 = 0
-  var failed: UInt64 = 0
-  var skipped: UInt64 = 0
+  package var tally: Tally
+  package var done: UInt64 = 0
+  package var failed: UInt64 = 0
+  package var skipped: UInt64 = 0
   /// The executions up to and including this one have been processed.
-  var lastExecution = RecordID.none
+  package var lastExecution = RecordID.none
   /// The scheduled times up to and including this one have been processed.
   public internal(set) var lastDue: Instant
   /// The earliest time of the next step, because of a rate limit or a pause for a full queue.
-  var notBefore = Instant.epoch
+  package var notBefore = Instant.epoch
   /// The reason why the operation failed or, while it is running, why it is waiting.
   public internal(set) var error: Refusal?
   public private(set) var itemErrors: [ItemError] = []
-  var cancelledBy = ""
+  package var cancelledBy = ""
   /// Nil unless this is a backfill that began under machine version 12 or later. An earlier one counts
   /// each run as done when it creates it.
-  var runs: BackfillRuns?
+  package var runs: BackfillRuns?
 
   private static let maxItemErrors = 10
 
@@ -55,9 +56,9 @@ public struct OperationRecord: Hashable, Sendable {
     lastDue = command.spec.backfill.start - .microseconds(1)
   }
 
-  var handled: UInt64 { done + failed + skipped }
+  package var handled: UInt64 { done + failed + skipped }
   /// The number of items that have been handled, or whose runs are live.
-  var reached: UInt64 { handled + (runs?.live ?? 0) }
+  package var reached: UInt64 { handled + (runs?.live ?? 0) }
 
   /// Counts the items that were counted but not found again as skipped. They have changed meanwhile.
   mutating func skipRest() { skipped += tally.count - min(tally.count, reached) }

@@ -1,4 +1,4 @@
-public import Messages
+import Definitions
 public import Units
 
 /// Describes what an operation should do. `Services` builds it from the request of each method that
@@ -16,7 +16,9 @@ public struct OperationSpec: Hashable, Sendable {
     case requeueEvents = 8
     case discardEvents = 9
 
-    var isAboutEvents: Bool { self == .replay || self == .requeueEvents || self == .discardEvents }
+    package var isAboutEvents: Bool {
+      self == .replay || self == .requeueEvents || self == .discardEvents
+    }
 
     /// The command that starts the operation. Each kind has its own command, because permissions
     /// and auditing depend on the command kind.
@@ -50,7 +52,7 @@ public struct OperationSpec: Hashable, Sendable {
   public var keepsDefinition = false
   public var backfill = Backfill()
   /// Set for the kinds that act on events.
-  var events: EventSelection?
+  package var events: EventSelection?
 
   public struct Backfill: Hashable, Sendable {
     public var schedule = RecordID.none
@@ -82,37 +84,7 @@ public struct OperationSpec: Hashable, Sendable {
   public var grows: Bool { kind == .requeue || kind == .backfill || kind == .replay }
 
   /// The interval between two items.
-  var spacing: TimeSpan { events?.spacing ?? backfill.spacing }
-
-  /// Throws if the filter cannot be parsed.
-  public func checkFilter() throws(Failure) { _ = try selection(.all) }
-
-  /// Returns the filter for the executions that the operation acts on.
-  func selection(_ visibility: Visibility) throws(Failure) -> ExecutionFilter {
-    var selection = ExecutionFilter(
-      try Filter(parsing: filter, fields: ExecutionField.all), visibility)
-    switch kind {
-    case .cancel:
-      selection.keepStates { !$0.isTerminal }
-      // A flow in progress is BLOCKED, but is not among the waiting work that this filter means.
-      selection.sparesStartedFlows =
-        !selection.states.contains(.running) && !selection.namesParts
-        && selection.alternatives(.approval).isEmpty
-    case .purge, .reprioritize:
-      selection.queue = subject
-      selection.sparesBegunFlows = kind == .purge
-      selection.keepStates { $0 == .pending || $0 == .delayed || $0 == .blocked }
-    case .discard: selection.onlyDeadLetters = true
-    case .requeue:
-      selection.keepStates { $0.isTerminal && !(failedOnly && $0 == .cancelled) }
-      (selection.requiresFailure, selection.onlyRequeueable) = (failedOnly, true)
-      // Repeating the request with the same filter must not run the same work again.
-      selection.excludesRequeued = true
-      selection.fleetHosts = selection.alternatives(.host).joined().map(\.text)
-    case .backfill, .replay, .requeueEvents, .discardEvents: selection.keepStates { _ in false }
-    }
-    return selection
-  }
+  package var spacing: TimeSpan { events?.spacing ?? backfill.spacing }
 
   func write(to record: inout RecordWriter) {
     record.byte(kind.rawValue)
@@ -170,9 +142,9 @@ public struct Tally: Hashable, Sendable {
   /// Only executions below this id belong to the operation, namely those that existed when the
   /// count began. Otherwise a requeue would find the executions that it has created. It is `none`
   /// before the first query.
-  var end = RecordID.none
+  package var end = RecordID.none
   /// The executions up to and including this one have been counted.
-  var counted = RecordID.none
+  package var counted = RecordID.none
 
   public init() {}
 
@@ -222,5 +194,32 @@ public struct StartOperationCommand: Hashable, Sendable {
     spec = OperationSpec(from: &record)
     tally = Tally(from: &record)
     if record.isDamaged || !record.isAtEnd { return nil }
+  }
+}
+
+extension OperationSpec.Kind {
+  /// The name of the kind in `carillon.v1`.
+  package var name: String {
+    switch self {
+    case .cancel: "CANCEL"
+    case .discard, .discardEvents: "DISCARD"
+    case .requeue, .requeueEvents: "REQUEUE"
+    case .purge: "PURGE"
+    case .reprioritize: "REPRIORITIZE"
+    case .backfill: "BACKFILL"
+    case .replay: "REPLAY"
+    }
+  }
+}
+
+extension OperationRecord.State {
+  /// The name of the state in `carillon.v1`.
+  package var name: String {
+    switch self {
+    case .running: "RUNNING"
+    case .succeeded: "SUCCEEDED"
+    case .failed: "FAILED"
+    case .cancelled: "CANCELLED"
+    }
   }
 }

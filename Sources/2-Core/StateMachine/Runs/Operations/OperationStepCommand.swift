@@ -1,3 +1,4 @@
+import Definitions
 public import Units
 
 /// The next step of an operation. The leader prepares it outside apply, because apply cannot read
@@ -6,26 +7,26 @@ public struct OperationStepCommand: Hashable, Sendable {
   let operation: RecordID
   let version: UInt64
   /// Set while the operation is still counting its items.
-  var tally: Tally?
-  var executions: [RecordID] = []
+  package var tally: Tally?
+  package var executions: [RecordID] = []
   /// The states in which a live execution still matches, encoded as in `LiveBrief.state`. If a
   /// grant is applied before this step, an operation that cancels waiting executions must not
   /// cancel the one that is now running.
-  var liveStates: UInt8 = 0
+  package var liveStates: UInt8 = 0
   /// Whether a cancellation extends from a host, an item or a command step to its run.
-  var cancelsRuns = false
+  package var cancelsRuns = false
   /// Whether a cancellation skips the flows that have started meanwhile.
-  var sparesStartedFlows = false
+  package var sparesStartedFlows = false
   /// Used instead of `executions` for a requeue.
-  var requeues: [Requeue] = []
-  var definitions = KeptDefinitions()
+  package var requeues: [Requeue] = []
+  package var definitions = KeptDefinitions()
   /// For a requeue by host, the hosts on which fleet runs run again.
-  var hosts: [String] = []
+  package var hosts: [String] = []
   /// Used instead of `executions` for events: `events` for a job, and `stubs` for a consumer.
-  var events: [EventRecord] = []
-  var stubs: [EventStub] = []
+  package var events: [EventRecord] = []
+  package var stubs: [EventStub] = []
   /// The step covers all executions up to and including this one, whether or not they match.
-  var last = RecordID.none
+  package var last = RecordID.none
   public var dueTimes: [Instant] = []
   /// The version of the schedule that `dueTimes` were computed from.
   public var scheduleVersion: UInt64 = 0
@@ -42,12 +43,18 @@ public struct OperationStepCommand: Hashable, Sendable {
   private static let cancelsRunsMark: UInt8 = 0x80
   private static let sparesMark: UInt8 = 0x40
 
-  struct Requeue: Hashable, Sendable {
-    var source: RequeueSource
-    var jobVersion: UInt64
+  package struct Requeue: Hashable, Sendable {
+    package var source: RequeueSource
+    package var jobVersion: UInt64
     /// Whether the execution was a dead letter. If it no longer is one, it has been requeued or
     /// discarded in the meantime.
-    var wasDeadLetter: Bool
+    package var wasDeadLetter: Bool
+
+    package init(source: RequeueSource, jobVersion: UInt64, wasDeadLetter: Bool) {
+      self.source = source
+      self.jobVersion = jobVersion
+      self.wasDeadLetter = wasDeadLetter
+    }
   }
 
   public init(for operation: OperationRecord) {
@@ -90,7 +97,7 @@ public struct OperationStepCommand: Hashable, Sendable {
   }
 
   /// Returns nil if the bytes are not a valid command.
-  init?(_ bytes: ArraySlice<UInt8>) {
+  package init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
     guard let format = RequeueSource.Format(rawValue: record.byte()) else { return nil }
     operation = record.id()

@@ -3,7 +3,7 @@ public import Units
 /// The running operations, and the most recently ended ones.
 public struct OperationTable: Sendable {
   /// All operations, sorted by id.
-  private(set) var all: [OperationRecord] = []
+  package private(set) var all: [OperationRecord] = []
   /// The ids of the running operations, sorted.
   public private(set) var running: [RecordID] = []
 

@@ -1,9 +1,10 @@
+package import Definitions
 import Messages
 import Units
 
 /// Applies the steps of replays, and of operations on a consumer's dead letters.
 extension StateMachine {
-  func check(_ selection: EventSelection, named name: String) throws(Refusal) {
+  package func check(_ selection: EventSelection, named name: String) throws(Refusal) {
     let id = selection.target.id
     guard selection.target.isJob else {
       if consumers.resources.index(of: id) == nil { throw .notFound(.consumer, name: name) }

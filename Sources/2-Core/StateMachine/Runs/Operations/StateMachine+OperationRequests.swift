@@ -1,3 +1,4 @@
+package import Definitions
 import Messages
 import Units
 
@@ -33,7 +34,7 @@ extension StateMachine {
       end(&operation, .succeeded, &output)
     }
     put(operation, &output)
-    return answer(output) { Rendering.operation(operation).encoded() }
+    return answer(.operation(operation), &output)
   }
 
   private func checkRoom(forOperationOf principal: String) throws(Refusal) {
@@ -47,7 +48,7 @@ extension StateMachine {
 
   /// Validates an operation's arguments and the resources that it names. Dry runs use this check
   /// too.
-  func check(_ spec: OperationSpec) throws(Refusal) {
+  package func check(_ spec: OperationSpec) throws(Refusal) {
     try Bounds.check(text: spec.reason, "reason")
     _ = try Bounds.check(span: spec.grace, "grace", AttemptCheck.maxGrace)
     if let selection = spec.events { try check(selection, named: spec.subject) }
@@ -82,7 +83,7 @@ extension StateMachine {
       put(operation, &output)
     }
     guard operation.state == .cancelled else { throw .operationEnded(operation.id) }
-    return answer(output) { Rendering.operation(operation).encoded() }
+    return answer(.operation(operation), &output)
   }
 
   mutating func end(

@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -210,7 +211,7 @@ extension StateMachine {
   private static let maxBackfilled = 1_000
 
   /// Returns the number of executions that the overlap policy currently lets a backfill start.
-  func room(for backfill: OperationSpec.Backfill, _ index: Int) -> Int {
+  package func room(for backfill: OperationSpec.Backfill, _ index: Int) -> Int {
     let busy = schedules[index].live.count + schedules[index].buffered.count
     return max(0, (backfill.overlap == .allow ? StateMachine.maxBackfilled : 1) - busy)
   }

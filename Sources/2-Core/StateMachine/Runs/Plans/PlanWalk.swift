@@ -1,26 +1,36 @@
-import Messages
-import Units
+import Definitions
+package import Messages
+package import Units
 
 /// Visits a run with its steps and children, depth first, and hashes everything that an approval covers.
 /// Queries and apply take the same walk, and only queries describe the parts.
-struct PlanWalk {
+package struct PlanWalk {
   static let maxParts = 500
-  static let maxHostsOfPart = 1_000
+  package static let maxHostsOfPart = 1_000
   /// The size at which a plan takes no further parts.
   static let maxBytes = 1 << 20
   /// The maximum number of parts whose hosts are selected, because each selection visits all sessions.
-  static let maxFleets = 100
+  package static let maxFleets = 100
+
+  /// Completes the row of a part, given its hosts and the number of hosts of the enclosing fleet run.
+  package typealias Describe = (inout PlanWalk, PlannedPart, RunPlan.Part, [FlowMember], Int) ->
+    RunPlan.Part
 
   /// Nil if only the fingerprint is needed.
   private let visibility: Visibility?
-  private(set) var plan = RunPlan()
+  private let describe: Describe
+  package var plan = RunPlan()
   private var hashed = RecordWriter()
   private var versions: [Int32: (hash: ContentHash, user: String, command: String)] = [:]
-  private var hostCounts: [ReadyIndex.KindName: UInt32] = [:]
-  private var (visited, fleets, bytes) = (0, 0, 0)
+  package var hostCounts: [ReadyIndex.KindName: UInt32] = [:]
+  package private(set) var fleets = 0
+  private var (visited, bytes) = (0, 0)
 
-  init(_ run: PlannedPart, in machine: StateMachine, showingTo visibility: Visibility?) {
-    self.visibility = visibility
+  package init(
+    _ run: PlannedPart, in machine: StateMachine, showingTo visibility: Visibility?,
+    describe: @escaping Describe
+  ) {
+    (self.visibility, self.describe) = (visibility, describe)
     let live = run.execution
     // The payload is not in memory. The id stands for it, together with the approval's revision.
     hashed.id(live.id)
@@ -28,6 +38,10 @@ struct PlanWalk {
     hashed.byte(live.priority)
     visit(run, RunPlan.Part(), depth: 0, onHosts: 0, isShown: true, machine)
     plan.fingerprint = ContentHash(of: hashed.bytes).description.prefix(bytes: 32)
+  }
+
+  static func fingerprint(of run: PlannedPart, in machine: StateMachine) -> String {
+    PlanWalk(run, in: machine, showingTo: nil) { _, _, row, _, _ in row }.plan.fingerprint
   }
 
   /// - Parameter onHosts: the number of hosts of the enclosing fleet run.
@@ -57,7 +71,8 @@ struct PlanWalk {
 
     let isVisible = isShown && visibility?.shows(job: job.id) == true
     if isShown, hasRoom() {
-      add(isVisible ? describing(part, in: row, hosts, onHosts: onHosts, machine) : row)
+      let describe = describe
+      add(isVisible ? describe(&self, part, row, hosts, onHosts) : row)
     }
     guard depth <= FlowCheck.maxDepth else { return truncate() }
     let prefix = row.path.isEmpty ? "" : row.path + "/"
@@ -105,7 +120,7 @@ struct PlanWalk {
 
   /// Decodes a version once. Its hash omits the fields that do not affect what a run does, so that
   /// disabling a job or changing its description does not invalidate an approval.
-  private mutating func facts(of version: Int32, _ machine: StateMachine)
+  package mutating func facts(of version: Int32, _ machine: StateMachine)
     -> (hash: ContentHash, user: String, command: String)
   {
     if let known = versions[version] { return known }
@@ -117,78 +132,6 @@ struct PlanWalk {
     let facts = (ContentHash(of: job.encoded()), job.user, job.command)
     versions[version] = facts
     return facts
-  }
-
-  // MARK: Descriptions
-
-  private mutating func describing(
-    _ part: PlannedPart, in row: RunPlan.Part, _ hosts: [FlowMember], onHosts: Int,
-    _ machine: StateMachine
-  ) -> RunPlan.Part {
-    let (live, facts) = (part.execution, facts(of: part.execution.version, machine))
-    let definition = machine.jobs[version: live.version].definition
-    var row = row
-    row.job = machine.jobs[job: live.job].name
-    row.jobVersion = machine.jobs[version: live.version].number
-    (row.command, row.handler, row.user) = (facts.command, definition.handler, facts.user)
-    if part.options.isCommandStep {
-      let step = definition.steps.first { $0.name == part.options.step } ?? FlowStep()
-      (row.command, row.user) = (step.command, step.user.isEmpty ? facts.user : step.user)
-    }
-    row.module = definition.module
-    if definition.bundle != .zero { row.bundle = definition.bundle.description }
-    let kind = machine.jobs.kindName(live.version, live.queue, live.placement)
-    row.placement = kind.requirements?.selectors.map(\.text) ?? []
-    row.needsApproval =
-      part.slot != nil || row.path.isEmpty && live.id != .none
-      ? live.options.approval?.decision == .waiting
-      : definition.policy.requests?.value.approval != nil && !live.options.isOwnPart
-    if let target = part.target {
-      (row.target, row.hostCount) = (target, UInt32(clamping: hosts.count))
-      if fleets <= Self.maxFleets {
-        row.omittedHosts = machine.omittedHosts(of: part, besides: hosts)
-      }
-      row.hosts = hosts.prefix(Self.maxHostsOfPart).map {
-        RunPlan.Host(
-          name: $0.name, wave: UInt32(clamping: $0.wave), away: $0.awaySince != .epoch,
-          canary: target.canary > 0 && $0.wave == 1)
-      }
-    } else if part.options.staysOnHost, onHosts > 0 {
-      row.hostCount = UInt32(clamping: onHosts)
-    } else {
-      row.hostCount =
-        hostCounts[kind]
-        ?? UInt32(
-          clamping: machine.hostMembers(for: part.hostSearch, Target(mode: .all), after: [])
-            .count { $0.awaySince == .epoch })
-      hostCounts[kind] = row.hostCount
-    }
-    plan.warnings += Rendering.unknownNames(in: kind, machine).filter {
-      !plan.warnings.contains($0)
-    }
-    if let slot = part.slot { plan.warnings += machine.lockOutWarnings(of: slot) }
-    if plan.parts.first?.needsApproval ?? row.needsApproval, !part.options.isOwnPart {
-      plan.warnings += machine.outputWarnings(ofVersion: live.version)
-    }
-    if row.hostCount == 0 { warn(aboutHostsOf: part, row.path, kind, machine) }
-    return row
-  }
-
-  private mutating func warn(
-    aboutHostsOf part: PlannedPart, _ path: String, _ kind: ReadyIndex.KindName,
-    _ machine: StateMachine
-  ) {
-    let subject = path.isEmpty ? "the run" : "'\(path)'"
-    if part.target != nil {
-      guard fleets <= Self.maxFleets else { return }
-      let cause =
-        Rendering.unmet(kind.onEveryWorker, in: machine) ?? "too few hosts match its target"
-      plan.warnings.append("\(subject) would fail now, because \(cause)")
-    } else if part.kind == .children, !part.options.staysOnHost,
-      let cause = Rendering.unmet(kind, in: machine)
-    {
-      plan.warnings.append("\(subject) would wait now, because \(cause)")
-    }
   }
 
   private mutating func hasRoom() -> Bool {

@@ -1,21 +1,22 @@
-import Messages
-import Units
+import Definitions
+package import Messages
+package import Units
 
 /// A run, or one of its steps or children, as it is once the run is fixed.
-struct PlannedPart {
+package struct PlannedPart {
   /// The part's execution. If it does not exist yet, `id` is that of the nearest live execution above
   /// it, whose flow determines the job versions.
-  var execution: LiveExecution
+  package var execution: LiveExecution
   /// The slot of the execution, if it exists.
-  var slot: Int32?
+  package var slot: Int32?
   /// The flow options merged with those of the job.
-  var options: FlowOptions
-  var kind: Flow.Kind
+  package var options: FlowOptions
+  package var kind: Flow.Kind
 
   /// Nil unless the part runs on several hosts.
-  var target: Target? { kind == .hosts ? options.target : nil }
+  package var target: Target? { kind == .hosts ? options.target : nil }
 
-  var hostSearch: StateMachine.HostSearch {
+  package var hostSearch: StateMachine.HostSearch {
     .init(
       version: execution.version, queue: execution.queue, placement: execution.placement,
       isFleet: kind == .hosts)
@@ -25,7 +26,7 @@ struct PlannedPart {
 /// Derives parts with the functions that fix a run and create its members, so that a plan cannot
 /// disagree with the run.
 extension StateMachine {
-  func plannedPart(of slot: Int32) -> PlannedPart {
+  package func plannedPart(of slot: Int32) -> PlannedPart {
     var live = executions[slot]
     let (fixed, search) = (fixedDefinition(of: slot), hostSearch(of: slot))
     (live.version, live.placement) = (search.version, search.placement)
@@ -43,7 +44,7 @@ extension StateMachine {
 
   /// Returns the part for an execution that does not exist yet. A step with `for_each` is represented
   /// by what each of its items runs.
-  func plannedPart(of new: NewExecution, below id: RecordID) -> PlannedPart {
+  package func plannedPart(of new: NewExecution, below id: RecordID) -> PlannedPart {
     var (new, live) = (new, LiveExecution())
     new.options.flow?.fanOut = nil
     (live.id, live.job, live.options) = (id, new.job, new.options)
@@ -80,7 +81,7 @@ extension StateMachine {
   }
 
   /// Returns the known hosts that a part with a target leaves out. A requeue keeps its earlier hosts.
-  func omittedHosts(of part: PlannedPart, besides hosts: [FlowMember]) -> [OmittedHosts] {
+  package func omittedHosts(of part: PlannedPart, besides hosts: [FlowMember]) -> [OmittedHosts] {
     if part.slot != nil, let flow = flows[part.execution.id],
       flow.progress.hasMembers || !flow.source.options.plan.isEmpty
     {

@@ -1,5 +1,6 @@
-import Messages
-import Units
+package import Definitions
+package import Messages
+package import Units
 
 /// Runs a one-off command as the only execution of a job that is deleted from the start. Like any
 /// deleted job, it is removed when that execution has ended.
@@ -26,12 +27,7 @@ extension StateMachine {
     guard request.target?.isSpread != true || flows.hasRoom(for: FlowSize(members: 1)) else {
       throw .flow(FlowRefusal(.memoryFull, limit: FlowTable.maxBytes))
     }
-    let warnings = request.target?.warnings ?? []
-    if request.validateOnly {
-      var execution = Execution()
-      execution.warnings = warnings
-      return answer(output) { execution.encoded() }
-    }
+    if request.validateOnly { return answer(.oneOffCommand(nil, request.target), &output) }
     let job = entry.nextID()
     var new = NewExecution(
       job: create(definition, oneOff: job, principal: command.principal, &output))
@@ -46,11 +42,7 @@ extension StateMachine {
     if values.isEmpty { audit.note = request.command }
     audit.details = Boxed(AuditDetails(execution: id, values: values))
     entry.audit.add(audit)
-    return answer(output) {
-      var execution = Rendering.live(self, id)
-      execution.warnings += warnings + Rendering.unknownHosts(of: id, self)
-      return execution.encoded()
-    }
+    return answer(.oneOffCommand(id, request.target), &output)
   }
 
   /// Refuses a command that would wait in vain, because none of its known hosts allows its user.
@@ -69,7 +61,7 @@ extension StateMachine {
   }
 
   /// Validates a request, and returns its job and the fields of its execution.
-  func oneOffJob(_ request: RunCommandRequest, id: RecordID, _ path: String) throws(Refusal)
+  package func oneOffJob(_ request: RunCommandRequest, id: RecordID, _ path: String) throws(Refusal)
     -> (JobDefinition, ExecutionDraft)
   {
     guard !request.command.isEmpty else { throw .required("\(path)command") }
@@ -114,13 +106,13 @@ extension StateMachine {
 
 extension JobState {
   /// A job that a user has given such a name does not count while it is in service.
-  var isOneOff: Bool {
+  package var isOneOff: Bool {
     deletion != .none && name.utf8.starts(with: OneOffJob.namePrefix.utf8)
       && name == OneOffJob.name(for: id)
   }
 
   /// Whether lists, totals and health reports omit the job.
-  var isUnlisted: Bool { isHidden || isOneOff }
+  package var isUnlisted: Bool { isHidden || isOneOff }
 }
 
 extension RunCommandRequest {

@@ -1,28 +1,46 @@
-import Units
+import Definitions
+package import Units
 
 /// One step of retention. `RetentionPlanner` computes it outside of apply.
-struct CleanCommand: Hashable, Sendable {
+package struct CleanCommand: Hashable, Sendable {
   /// The oldest executions of one series, which the step removes.
-  struct Removal: Hashable, Sendable {
-    var series: Ledger.SeriesID
+  package struct Removal: Hashable, Sendable {
+    package var series: Ledger.SeriesID
     /// The version of the job definition whose retention rule was used; 0 for a deleted job.
-    var jobVersion: UInt64
-    var entries: [LedgerEntry] = []
+    package var jobVersion: UInt64
+    package var entries: [LedgerEntry] = []
     /// The keys of attempts and log chunks to delete. If an execution has too many for one step,
     /// they are deleted over several steps before the execution itself.
-    var keys: [Bytes] = []
+    package var keys: [Bytes] = []
     /// The end time of the oldest execution that is kept.
-    var oldest: Instant
+    package var oldest: Instant
     /// If set, the entries are parts of this removed run, and `series` only names their job.
-    var run = RecordID.none
+    package var run = RecordID.none
 
     /// Encoded in place of the outcome group when a run follows.
     fileprivate static let runMark: UInt8 = 0xFF
+
+    package init(
+      series: Ledger.SeriesID, jobVersion: UInt64, entries: [LedgerEntry] = [], keys: [Bytes] = [],
+      oldest: Instant, run: RecordID = RecordID.none
+    ) {
+      self.series = series
+      self.jobVersion = jobVersion
+      self.entries = entries
+      self.keys = keys
+      self.oldest = oldest
+      self.run = run
+    }
   }
 
-  struct Item: Hashable, Sendable {
-    var job: RecordID
-    var entry: LedgerEntry
+  package struct Item: Hashable, Sendable {
+    package var job: RecordID
+    package var entry: LedgerEntry
+
+    package init(job: RecordID, entry: LedgerEntry) {
+      self.job = job
+      self.entry = entry
+    }
   }
 
   /// The revisions of the ledger and of the settings that the leader saw. The command has no effect
@@ -31,38 +49,38 @@ struct CleanCommand: Hashable, Sendable {
   var settings: UInt64
 
   // The next properties list the records that the step removes.
-  var removals: [Removal] = []
+  package var removals: [Removal] = []
   /// The audit events and per-minute outcome counts to delete. Commands in older logs may also list
   /// events here.
-  var history = RetainCommand()
+  package var history = RetainCommand()
   /// The total size of the events in `history` that the ledger has counted.
   var trimmedEventBytes: UInt64 = 0
-  var events: EventCleaning?
+  package var events: EventCleaning?
   /// The job versions that no execution uses.
-  var versions: [ExpiredVersion] = []
+  package var versions: [ExpiredVersion] = []
 
   // The remaining properties update the ledger's counts.
   /// Whether to open the ledger, and to start counting event bytes if a size limit requires it.
-  var opens = false
-  var entered: [Item] = []
+  package var opens = false
+  package var entered: [Item] = []
   /// The ledger entries of executions that clients have deleted.
-  var withdrawn: [Item] = []
+  package var withdrawn: [Item] = []
   /// How far the step has processed `Ledger.notes` and `Ledger.uncounted`; 0 means no progress.
-  var notesEnd: UInt64 = 0
-  var countedEnd: UInt64 = 0
+  package var notesEnd: UInt64 = 0
+  package var countedEnd: UInt64 = 0
   /// The lowest offset of the events that the step has counted (0 if it counted none), and the
   /// total size of those events.
-  var firstCountedEvent: UInt64 = 0
-  var countedEventBytes: UInt64 = 0
+  package var firstCountedEvent: UInt64 = 0
+  package var countedEventBytes: UInt64 = 0
 
-  init(revision: UInt64, settings: UInt64) {
+  package init(revision: UInt64, settings: UInt64) {
     self.revision = revision
     self.settings = settings
   }
 
-  var isEmpty: Bool { self == CleanCommand(revision: revision, settings: settings) }
+  package var isEmpty: Bool { self == CleanCommand(revision: revision, settings: settings) }
 
-  func encoded() -> Bytes {
+  package func encoded() -> Bytes {
     var record = RecordWriter(capacity: 1_024)
     // The events are optional and come last, so a second format has the versions first.
     record.byte(versions.isEmpty ? 1 : 2)

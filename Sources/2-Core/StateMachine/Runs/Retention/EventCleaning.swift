@@ -1,42 +1,54 @@
-import Units
+import Definitions
+package import Units
 
 /// The part of a `CleanCommand` that removes events, or adds them to the series of their types.
-struct EventCleaning: Hashable, Sendable {
+package struct EventCleaning: Hashable, Sendable {
   /// The changes to the series of one event type.
-  struct SeriesChange: Hashable, Sendable {
-    var entered: [EventSeries.Entry] = []
-    var removed: [UInt64] = []
-    var removedBytes: UInt64 = 0
+  package struct SeriesChange: Hashable, Sendable {
+    package var entered: [EventSeries.Entry] = []
+    package var removed: [UInt64] = []
+    package var removedBytes: UInt64 = 0
     /// New values for `EventSeries.floor` and `oldest`. A `floor` of 0 leaves both unchanged.
-    var floor: UInt64 = 0
-    var oldest = Instant.epoch
+    package var floor: UInt64 = 0
+    package var oldest = Instant.epoch
+
+    package init(
+      entered: [EventSeries.Entry] = [], removed: [UInt64] = [], removedBytes: UInt64 = 0,
+      floor: UInt64 = 0, oldest: Instant = Instant.epoch
+    ) {
+      self.entered = entered
+      self.removed = removed
+      self.removedBytes = removedBytes
+      self.floor = floor
+      self.oldest = oldest
+    }
   }
 
   /// The revision of the `EventLedger` that the leader saw. This part of the command has no effect
   /// if the revision has changed.
   var revision: UInt64
-  var losses = ConsumerLosses()
+  package var losses = ConsumerLosses()
 
   /// The offsets of the events to delete, and the keys that refer to those events.
-  var offsets: [UInt64] = []
-  var keys: [Bytes] = []
+  package var offsets: [UInt64] = []
+  package var keys: [Bytes] = []
   /// The updated `eventIndex` records of log entries that lose only some of their events.
-  var indexes: [StoreRecord] = []
+  package var indexes: [StoreRecord] = []
   /// The total size of the deleted events that `Ledger` has counted.
-  var countedBytes: UInt64 = 0
-  var series: [RecordID: SeriesChange] = [:]
+  package var countedBytes: UInt64 = 0
+  package var series: [RecordID: SeriesChange] = [:]
   /// New values for `EventState.first` and `EventLedger.Position.swept`, and the offset below which
   /// all types are counted. A value of 0 leaves the current value unchanged.
-  var first: UInt64 = 0
-  var swept: UInt64 = 0
-  var countedEnd: UInt64 = 0
+  package var first: UInt64 = 0
+  package var swept: UInt64 = 0
+  package var countedEnd: UInt64 = 0
   /// The offsets of the entries to delete, for each of the first series in
   /// `EventLedger.Position.dropped`.
-  var dropped: [[UInt64]] = []
+  package var dropped: [[UInt64]] = []
 
-  init(revision: UInt64) { self.revision = revision }
+  package init(revision: UInt64) { self.revision = revision }
 
-  var isEmpty: Bool {
+  package var isEmpty: Bool {
     offsets.isEmpty && series.isEmpty && dropped.isEmpty && max(first, swept, countedEnd) == 0
   }
 

@@ -1,33 +1,34 @@
-import Units
+import Definitions
+package import Units
 
 /// Retention's bookkeeping for events by type. It stays empty in a cluster that has no event types.
-struct EventLedger: Sendable {
-  struct Position: Hashable, Sendable {
+package struct EventLedger: Sendable {
+  package struct Position: Hashable, Sendable {
     /// Increases each time an event type changes.
-    var revision: UInt64 = 0
+    package var revision: UInt64 = 0
     var lastSeries: UInt64 = 0
     /// All stored events below this offset belong to types with their own retention rule, so the
     /// cluster's rule starts here.
-    var swept: UInt64 = 0
+    package var swept: UInt64 = 0
     /// The number of removed events above `EventState.first`.
-    var holes: UInt64 = 0
+    package var holes: UInt64 = 0
     /// Series that no longer belong to a type, and whose entries still have to be deleted.
-    var dropped: [EventSeries] = []
+    package var dropped: [EventSeries] = []
   }
 
-  var position = Position()
+  package var position = Position()
   private var stored = Position()
   private var series: [RecordID: EventSeries] = [:]
   /// The types whose series the current log entry has changed.
   private var touched: Set<RecordID> = []
   /// The types whose events have not begun to be counted. This only makes the leader act sooner, so
   /// it is not stored.
-  private(set) var waiting: Set<RecordID> = []
+  package private(set) var waiting: Set<RecordID> = []
 
-  subscript(type: RecordID) -> EventSeries { series[type] ?? EventSeries() }
+  package subscript(type: RecordID) -> EventSeries { series[type] ?? EventSeries() }
 
   /// The ranges of uncounted offsets of all types, in no particular order.
-  var uncounted: [Range<UInt64>] { series.values.map(\.uncounted).filter { !$0.isEmpty } }
+  package var uncounted: [Range<UInt64>] { series.values.map(\.uncounted).filter { !$0.isEmpty } }
 
   mutating func advanceRevision() { position.revision += 1 }
 

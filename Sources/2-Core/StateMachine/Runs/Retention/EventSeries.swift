@@ -1,36 +1,30 @@
-import Units
+import Definitions
+package import Units
 
 /// The stored events of one type. The totals are in memory, and the store has one entry for each
 /// event.
-struct EventSeries: Hashable, Sendable {
-  struct Entry: Hashable, Sendable {
-    var offset: UInt64
-    var time: Instant
+package struct EventSeries: Hashable, Sendable {
+  package struct Entry: Hashable, Sendable {
+    package var offset: UInt64
+    package var time: Instant
     /// The size of the event's record.
-    var bytes: UInt64
+    package var bytes: UInt64
 
-    var volume: Volume { Volume(count: 1, bytes: bytes) }
+    package var volume: Volume { Volume(count: 1, bytes: bytes) }
   }
 
   /// The number of the series, which is part of its keys. A type that is counted again gets a new
   /// number, so that no entry is ever outdated.
   var number: UInt64 = 0
-  var volume = Volume()
+  package var volume = Volume()
   /// No entry has an offset below `floor` or a time before `oldest`. Scans start here, so they do
   /// not have to step over deleted keys.
-  var floor: UInt64 = 0
-  var oldest = Instant.epoch
+  package var floor: UInt64 = 0
+  package var oldest = Instant.epoch
   /// The range of offsets in which events of the type do not have an entry yet.
-  var uncounted: Range<UInt64> = 0..<0
+  package var uncounted: Range<UInt64> = 0..<0
 
-  func key(_ offset: UInt64) -> Bytes { Keys.key(.eventByType, number, offset) }
-
-  func read(_ offsets: Range<UInt64>, limit: Int) -> StoreRead {
-    let lower = max(floor, offsets.lowerBound)
-    return .scan(
-      Keys.Range(lower: key(lower), upper: key(max(lower, offsets.upperBound))), reversed: false,
-      limit: limit, bytes: 4 << 20)
-  }
+  package func key(_ offset: UInt64) -> Bytes { Keys.key(.eventByType, number, offset) }
 
   mutating func add(_ entry: Entry, _ output: inout ApplyOutput) {
     if volume.count == 0 || entry.offset < floor { (floor, oldest) = (entry.offset, entry.time) }
@@ -69,11 +63,11 @@ extension EventSeries {
 }
 
 extension EventSeries.Entry {
-  init(_ event: borrowing EventRecord, bytes: Int) {
+  package init(_ event: borrowing EventRecord, bytes: Int) {
     self.init(offset: event.offset, time: event.time, bytes: UInt64(bytes))
   }
 
-  init?(_ stored: StoreRecord) {
+  package init?(_ stored: StoreRecord) {
     guard let offset = Keys.secondID(stored.key)?.rawValue else { return nil }
     var record = RecordReader(stored.value)
     self.init(offset: offset, time: record.time(), bytes: record.number())

@@ -1,4 +1,5 @@
-import Units
+package import Definitions
+package import Units
 
 /// Retention's summary of the execution history, which lets it find what to remove without
 /// scanning.
@@ -6,45 +7,51 @@ import Units
 /// The ended executions of one job and one outcome group form a series. The store has a
 /// `LedgerEntry` for each execution, ordered by end time, and the totals are in memory. A dead
 /// letter joins its series when it is requeued or discarded.
-struct Ledger: Sendable {
-  struct SeriesID: Hashable, Sendable {
-    var job: RecordID
-    var group: OutcomeGroup
+package struct Ledger: Sendable {
+  package struct SeriesID: Hashable, Sendable {
+    package var job: RecordID
+    package var group: OutcomeGroup
 
     var key: Bytes { Keys.key(.series, job.rawValue, UInt64(group.rawValue)) }
+
+    package init(job: RecordID, group: OutcomeGroup) {
+      self.job = job
+      self.group = group
+    }
   }
 
-  struct Series: Hashable, Sendable {
-    var id: SeriesID
-    var volume = Volume()
+  package struct Series: Hashable, Sendable {
+    package var id: SeriesID
+    package var volume = Volume()
     /// No entry has an earlier end time. Scans start here, so they do not have to step over deleted
     /// keys.
-    var oldest: Instant
+    package var oldest: Instant
     fileprivate var isTouched = false
   }
 
   /// Whether executions are being measured and added to the ledger. The leader opens the ledger
   /// once.
-  private(set) var isOpen = false
+  package private(set) var isOpen = false
   /// The number of `CleanCommand`s that have been applied.
-  private(set) var revision: UInt64 = 0
+  package private(set) var revision: UInt64 = 0
   /// The range of ids in which executions that ended before the ledger was opened may still lack an
   /// entry.
-  private(set) var uncounted: Range<UInt64> = 0..<0
+  package private(set) var uncounted: Range<UInt64> = 0..<0
   /// The sequence numbers of the stored `LedgerNote`s.
-  private(set) var notes: Range<UInt64> = 0..<0
+  package private(set) var notes: Range<UInt64> = 0..<0
   /// The total size of the events from offset `firstCountedEvent` on. That offset is 0 until a size
   /// limit requires events to be measured.
-  private(set) var eventBytes: UInt64 = 0
-  private(set) var firstCountedEvent: UInt64 = 0
+  package private(set) var eventBytes: UInt64 = 0
+  package private(set) var firstCountedEvent: UInt64 = 0
 
   /// All series, in no particular order.
-  private(set) var series: [Series] = []
+  package private(set) var series: [Series] = []
   /// The totals across all jobs, indexed by `OutcomeGroup.index`.
-  private(set) var totals = [Volume](repeating: Volume(), count: OutcomeGroup.allCases.count)
+  package private(set) var totals = [Volume](
+    repeating: Volume(), count: OutcomeGroup.allCases.count)
   /// A running total of the work that retention will have to do. It is not stored, because it only
   /// determines the size of the steps that a leader proposes.
-  private(set) var traffic = RetentionWork()
+  package private(set) var traffic = RetentionWork()
 
   private var seriesIndexes: [SeriesID: Int] = [:]
   /// The series that the current log entry has changed.

@@ -1,14 +1,15 @@
-import Units
+import Definitions
+package import Units
 
 /// The amount of data that a live execution has stored so far.
-struct Footprint: Hashable, Sendable {
+package struct Footprint: Hashable, Sendable {
   /// The bytes that are counted for each execution in addition to its payload, result and logs.
   static let overhead: UInt64 = 300
 
-  var logBytes: UInt64 = 0
-  var payloadBytes: UInt32 = 0
+  package var logBytes: UInt64 = 0
+  package var payloadBytes: UInt32 = 0
   /// The number of log chunks, capped at 255.
-  var logChunks: UInt8 = 0
+  package var logChunks: UInt8 = 0
 
   mutating func addLogChunk(bytes: UInt64) {
     logBytes += bytes
@@ -19,6 +20,12 @@ struct Footprint: Hashable, Sendable {
     record.number(UInt64(payloadBytes))
     record.byte(logChunks)
     if logChunks > 0 { record.number(logBytes) }
+  }
+
+  package init(logBytes: UInt64 = 0, payloadBytes: UInt32 = 0, logChunks: UInt8 = 0) {
+    self.logBytes = logBytes
+    self.payloadBytes = payloadBytes
+    self.logChunks = logChunks
   }
 }
 
@@ -32,10 +39,10 @@ extension Footprint {
 
 /// The ledger's entry for an ended execution: its size, and enough information to delete its
 /// records without reading them.
-struct LedgerEntry: Hashable, Sendable {
+package struct LedgerEntry: Hashable, Sendable {
   /// The optional records that an execution has in addition to those that every execution has.
-  struct Parts: OptionSet, Hashable, Sendable {
-    let rawValue: UInt8
+  package struct Parts: OptionSet, Hashable, Sendable {
+    package let rawValue: UInt8
 
     /// The execution has keys in `ExecutionIndex`.
     static let index = Parts(rawValue: 1)
@@ -45,25 +52,27 @@ struct LedgerEntry: Hashable, Sendable {
     static let oneLogChunk = Parts(rawValue: 8)
     /// The keys of `logChunks` and `attempts` cannot be derived, so they have to be read from the
     /// store.
-    static let logChunks = Parts(rawValue: 16)
-    static let attempts = Parts(rawValue: 32)
+    package static let logChunks = Parts(rawValue: 16)
+    package static let attempts = Parts(rawValue: 32)
     static let flow = Parts(rawValue: 64)
+
+    package init(rawValue: UInt8) { self.rawValue = rawValue }
   }
 
-  var id: RecordID
-  var ended: Instant
+  package var id: RecordID
+  package var ended: Instant
   var state = ExecutionState.completed
   var root = RecordID.none
   var labelHashes: [UInt64] = []
-  var parts: Parts = []
+  package var parts: Parts = []
   /// The execution's total size, including `logBytes`.
   var bytes: UInt64 = 0
-  var logBytes: UInt64 = 0
+  package var logBytes: UInt64 = 0
 
-  var volume: Volume { Volume(count: 1, bytes: bytes) }
+  package var volume: Volume { Volume(count: 1, bytes: bytes) }
 
   /// - Parameter parts: the parts that cannot be derived from `finished` and `footprint`.
-  init(
+  package init(
     _ id: RecordID, _ finished: borrowing FinishedExecution, _ footprint: Footprint, parts: Parts
   ) {
     self.id = id
@@ -87,7 +96,7 @@ struct LedgerEntry: Hashable, Sendable {
 
   private static let keyLength = 26
 
-  static func key(_ series: Ledger.SeriesID, ended: Instant, _ id: RecordID) -> Bytes {
+  package static func key(_ series: Ledger.SeriesID, ended: Instant, _ id: RecordID) -> Bytes {
     var key = RecordWriter(capacity: keyLength)
     writeKey(series, ended: ended, id, to: &key)
     return key.bytes
@@ -102,7 +111,7 @@ struct LedgerEntry: Hashable, Sendable {
     key.keyPart(id.rawValue)
   }
 
-  static func key(_ id: RecordID, _ finished: FinishedExecution) -> Bytes {
+  package static func key(_ id: RecordID, _ finished: FinishedExecution) -> Bytes {
     key(Ledger.SeriesID(finished), ended: finished.ended, id)
   }
 
@@ -110,7 +119,7 @@ struct LedgerEntry: Hashable, Sendable {
     key.count == keyLength && key[0] == Keys.Kind.ledgerEntry.rawValue
   }
 
-  func key(job: RecordID) -> Bytes {
+  package func key(job: RecordID) -> Bytes {
     LedgerEntry.key(Ledger.SeriesID(job: job, group: OutcomeGroup(state)), ended: ended, id)
   }
 
@@ -120,7 +129,7 @@ struct LedgerEntry: Hashable, Sendable {
     writeValue(to: &record)
   }
 
-  init?(_ stored: StoreRecord) {
+  package init?(_ stored: StoreRecord) {
     guard LedgerEntry.isKey(stored.key) else { return nil }
     var key = ByteReader(stored.key[10...])
     ended = Instant(microseconds: Int64(clamping: key.bigEndian(UInt64.self) ?? 0))
@@ -165,7 +174,7 @@ struct LedgerEntry: Hashable, Sendable {
 
 /// A pending change to the ledger that apply cannot make, because it requires reading the store.
 /// The leader processes the notes in order.
-enum LedgerNote: Hashable, Sendable {
+package enum LedgerNote: Hashable, Sendable {
   /// The execution must be added to the ledger, but its size is unknown.
   case unmeasured(RecordID)
   /// A client deleted an execution. Its ledger entry, if there is one, is under this key.
@@ -190,7 +199,7 @@ enum LedgerNote: Hashable, Sendable {
     return record.bytes
   }
 
-  init?(_ bytes: Bytes) {
+  package init?(_ bytes: Bytes) {
     var record = RecordReader(bytes)
     switch record.byte() {
     case 1: self = .unmeasured(record.id())

@@ -1,78 +1,62 @@
+package import Definitions
 import Messages
-import Units
-
-/// A group of final states. Each rule in `Retention` applies to one group.
-package enum OutcomeGroup: UInt8, Sendable, CaseIterable {
-  case completed = 0
-  /// FAILED, TIMEOUT and EXPIRED.
-  case failed = 1
-  case cancelled = 2
-
-  init(_ state: ExecutionState) {
-    self = state == .completed ? .completed : state.isFailure ? .failed : .cancelled
-  }
-
-  package var name: String {
-    switch self {
-    case .completed: "completed"
-    case .failed: "failed"
-    case .cancelled: "cancelled"
-    }
-  }
-
-  var index: Int { Int(rawValue) }
-
-  func rule(in retention: Retention?) -> Retention.Rule? {
-    switch self {
-    case .completed: retention?.completed
-    case .failed: retention?.failed
-    case .cancelled: retention?.cancelled
-    }
-  }
-}
+package import Units
 
 /// A count of executions or events, and their total size.
 package struct Volume: Hashable, Sendable {
   package var count: UInt64 = 0
   package var bytes: UInt64 = 0
 
-  var isZero: Bool { count == 0 && bytes == 0 }
+  package var isZero: Bool { count == 0 && bytes == 0 }
 
-  mutating func add(_ more: Volume) {
+  package mutating func add(_ more: Volume) {
     count &+= more.count
     bytes &+= more.bytes
   }
 
-  mutating func subtract(_ less: Volume) {
+  package mutating func subtract(_ less: Volume) {
     count -= min(count, less.count)
     bytes -= min(bytes, less.bytes)
   }
 
   /// Returns the amount by which this volume exceeds `bound`. A value of 0 in `bound` means no
   /// limit.
-  func excess(over bound: Volume) -> Volume {
+  package func excess(over bound: Volume) -> Volume {
     Volume(
       count: bound.count == 0 ? 0 : count - min(count, bound.count),
       bytes: bound.bytes == 0 ? 0 : bytes - min(bytes, bound.bytes))
+  }
+
+  package init(count: UInt64 = 0, bytes: UInt64 = 0) {
+    self.count = count
+    self.bytes = bytes
   }
 }
 
 /// The effective retention rule for one job and one outcome group: the job's own `Retention`, with
 /// the cluster's settings as defaults. The cluster's count and byte limits are not part of the
 /// rule, because they apply to the total of all jobs.
-struct RetentionRule: Hashable, Sendable {
-  var age: TimeSpan
-  var bound = Volume()
-  var keepLast: UInt64 = 0
+package struct RetentionRule: Hashable, Sendable {
+  package var age: TimeSpan
+  package var bound = Volume()
+  package var keepLast: UInt64 = 0
   /// The number of executions that are kept even if they exceed `bound`. The job sets `bound`
   /// itself, so only an explicit `keep_last` overrides it, and the default does not.
-  private var keepAboveBound: UInt64 = 0
+  package var keepAboveBound: UInt64 = 0
 
-  static let defaultKeepLast: UInt64 = 3
+  package static let defaultKeepLast: UInt64 = 3
   /// The default `keep_last` does not apply to ages below this, because a user who sets such a
   /// short age wants the data deleted.
-  static let minAgeForDefault = TimeSpan.hours(1)
+  package static let minAgeForDefault = TimeSpan.hours(1)
 
+  /// Whether the oldest execution in `kept`, which ended at `ended`, must be removed.
+  package func removes(oldestOf kept: Volume, ended: Instant, at now: Instant) -> Bool {
+    kept.count > keepLast && ended < now - age
+      || kept.count > keepAboveBound && !kept.excess(over: bound).isZero
+  }
+}
+
+extension RetentionRule {
   /// Creates the rule for the executions of a deleted job. `keep_last` does not apply to them.
   init(_ group: OutcomeGroup, _ settings: MachineSettings) { age = settings.age(of: group) }
 
@@ -88,17 +72,13 @@ struct RetentionRule: Hashable, Sendable {
       keepLast = RetentionRule.defaultKeepLast
     }
   }
-
-  /// Whether the oldest execution in `kept`, which ended at `ended`, must be removed.
-  func removes(oldestOf kept: Volume, ended: Instant, at now: Instant) -> Bool {
-    kept.count > keepLast && ended < now - age
-      || kept.count > keepAboveBound && !kept.excess(over: bound).isZero
-  }
 }
 
 extension MachineSettings {
   /// The cluster's `keep_last`, or nil if it has not been set.
-  var keepLast: UInt32? { keepLastPlusOne == 0 ? nil : UInt32(clamping: keepLastPlusOne - 1) }
+  package var keepLast: UInt32? {
+    keepLastPlusOne == 0 ? nil : UInt32(clamping: keepLastPlusOne - 1)
+  }
 
   func age(of group: OutcomeGroup) -> TimeSpan {
     let duration =
@@ -111,7 +91,7 @@ extension MachineSettings {
   }
 
   /// Returns the limit on the executions that all jobs together keep in an outcome group.
-  func bound(of group: OutcomeGroup) -> Volume {
+  package func bound(of group: OutcomeGroup) -> Volume {
     switch group {
     case .completed: completedBound
     case .failed: failedBound
@@ -123,7 +103,7 @@ extension MachineSettings {
 extension StateMachine {
   /// Returns the rule for a series, and the version of the job definition that the rule comes from.
   /// The version is 0 if the job is deleted.
-  func rule(of series: Ledger.SeriesID) -> (rule: RetentionRule, jobVersion: UInt64) {
+  package func rule(of series: Ledger.SeriesID) -> (rule: RetentionRule, jobVersion: UInt64) {
     guard let slot = jobs.slot(of: series.job) else {
       return (RetentionRule(series.group, settings), 0)
     }

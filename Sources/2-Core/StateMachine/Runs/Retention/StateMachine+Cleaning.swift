@@ -1,3 +1,4 @@
+import Definitions
 import Units
 
 /// The part of retention that runs in apply. It maintains the ledger and executes the leader's
@@ -65,7 +66,9 @@ extension StateMachine {
     if needsEventCount { ledger.countEvents(from: events.next, bytes: 0) }
   }
 
-  var needsEventCount: Bool { settings.eventBound.bytes > 0 && ledger.firstCountedEvent == 0 }
+  package var needsEventCount: Bool {
+    settings.eventBound.bytes > 0 && ledger.firstCountedEvent == 0
+  }
 
   private mutating func remove(_ removal: CleanCommand.Removal, _ output: inout ApplyOutput) {
     // Skip the removal if the job has changed, so that a step in progress cannot delete executions

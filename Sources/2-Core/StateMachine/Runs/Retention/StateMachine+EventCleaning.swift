@@ -1,9 +1,12 @@
+import Definitions
 import Units
 
 /// The part of event retention that runs in apply.
 extension StateMachine {
   /// The number of stored events.
-  var storedEventCount: UInt64 { events.kept - min(events.kept, eventLedger.position.holes) }
+  package var storedEventCount: UInt64 {
+    events.kept - min(events.kept, eventLedger.position.holes)
+  }
 
   mutating func store(_ event: EventRecord, _ output: inout ApplyOutput) {
     output.write(.insert, key: { $0.key(.event, event.offset) }, value: { event.write(to: &$0) })

@@ -1,27 +1,28 @@
-import Units
+package import Definitions
+package import Units
 
 /// The indexes of ended executions: the format of their keys, and the id from which each index is
 /// complete. Below that id, a search has to read the executions themselves.
 ///
 /// An execution gets its index keys once, when it ends: one for its state, one for its host, and
 /// one for each indexed label. The keys of `NewExecutionRecord` serve as the index by job.
-struct ExecutionIndex: Sendable {
+package struct ExecutionIndex: Sendable {
   /// The id at which indexing took effect.
-  var since = RecordID.none
+  package var since = RecordID.none
   /// The newest execution that was created with a label whose key was not indexed.
   private(set) var newestUnindexed = RecordID.none
   /// Maps the hash of a label key to the first execution for which the key is indexed. A key that
   /// one job declares is indexed for all jobs, because a search through the index would otherwise
   /// miss executions.
-  private(set) var labelKeys: [UInt64: RecordID] = [:]
+  package private(set) var labelKeys: [UInt64: RecordID] = [:]
 
   static let maxLabelKeys = 1_024
 
   // MARK: Labels
 
-  static func hash(key: ArraySlice<UInt8>) -> UInt64 { Hash128(of: key).low }
+  package static func hash(key: ArraySlice<UInt8>) -> UInt64 { Hash128(of: key).low }
 
-  static func hash(value: ArraySlice<UInt8>, ofKey key: UInt64) -> UInt64 {
+  package static func hash(value: ArraySlice<UInt8>, ofKey key: UInt64) -> UInt64 {
     Hash128(of: value, seed: key).low
   }
 
@@ -60,9 +61,11 @@ struct ExecutionIndex: Sendable {
 
   /// The pseudo label key under which the host of the last attempt is indexed. No real label has
   /// this key, because it is not valid UTF-8.
-  static let hostKey = hash(key: [0xFF])
+  package static let hostKey = hash(key: [0xFF])
 
-  static func hash(host: String) -> UInt64 { hash(value: Bytes(host.utf8)[...], ofKey: hostKey) }
+  package static func hash(host: String) -> UInt64 {
+    hash(value: Bytes(host.utf8)[...], ofKey: hostKey)
+  }
 
   /// Returns the hash under which to index the host of an execution that ends in `entry`.
   mutating func note(host: String, in entry: LogIndex, _ output: inout ApplyOutput) -> UInt64 {
@@ -73,23 +76,25 @@ struct ExecutionIndex: Sendable {
   }
 
   /// The pseudo label under which the flows that completed with failed parts are indexed.
-  static let ignoredFailures = hash(key: [0xFE])
+  package static let ignoredFailures = hash(key: [0xFE])
 
   // MARK: Keys
 
-  static func key(_ state: ExecutionState, _ id: RecordID) -> Bytes {
+  package static func key(_ state: ExecutionState, _ id: RecordID) -> Bytes {
     Keys.key(.byState, UInt64(state.rawValue), id.rawValue)
   }
 
-  static func key(label: UInt64, _ id: RecordID) -> Bytes { Keys.key(.byLabel, label, id.rawValue) }
+  package static func key(label: UInt64, _ id: RecordID) -> Bytes {
+    Keys.key(.byLabel, label, id.rawValue)
+  }
 
-  static func keys(of id: RecordID, _ ended: FinishedExecution) -> [Bytes] {
+  package static func keys(of id: RecordID, _ ended: FinishedExecution) -> [Bytes] {
     ended.isIndexed ? [key(ended.state, id)] + ended.labelHashes.map { key(label: $0, id) } : []
   }
 
   /// Returns the key of the marker which records that executions with this job name may belong to a
   /// deleted job.
-  static func key(removedJob name: String) -> Bytes {
+  package static func key(removedJob name: String) -> Bytes {
     Keys.key(.removedJob, Hash128(of: Bytes(name.utf8)).low)
   }
 
@@ -109,7 +114,7 @@ struct ExecutionIndex: Sendable {
     }
   }
 
-  static func entry(_ value: Bytes) -> (job: RecordID, state: ExecutionState)? {
+  package static func entry(_ value: Bytes) -> (job: RecordID, state: ExecutionState)? {
     var record = RecordReader(value)
     let job = record.id()
     return ExecutionState(rawValue: record.byte()).map { (job, $0) }

@@ -1,15 +1,15 @@
-import Units
+package import Units
 
 /// A 16-byte summary of a live execution, small enough that a search examines a million in about a
 /// millisecond. The job, queue and labels are truncated or hashed, so they can rule an execution
 /// out but cannot confirm a match.
-struct LiveBrief: Sendable {
-  var id = RecordID.none
-  var labels: UInt32 = 0
-  var job: UInt16 = 0
-  var queue: UInt8 = 0
+package struct LiveBrief: Sendable {
+  package var id = RecordID.none
+  package var labels: UInt32 = 0
+  package var job: UInt16 = 0
+  package var queue: UInt8 = 0
   /// One of the four state bits below, or 0 for a free slot.
-  var state: UInt8 = 0
+  package var state: UInt8 = 0
 
   init() {}
 
@@ -21,36 +21,36 @@ struct LiveBrief: Sendable {
   }
 
   /// Maps a label's hash to three of 32 bits, as a Bloom filter does.
-  static func bits(ofLabel hash: UInt64) -> UInt32 {
+  package static func bits(ofLabel hash: UInt64) -> UInt32 {
     1 << (hash & 31) | 1 << (hash >> 5 & 31) | 1 << (hash >> 10 & 31)
   }
 
-  static let pending: UInt8 = 1
-  static let running: UInt8 = 2
-  static let delayed: UInt8 = 4
-  static let blocked: UInt8 = 8
+  package static let pending: UInt8 = 1
+  package static let running: UInt8 = 2
+  package static let delayed: UInt8 = 4
+  package static let blocked: UInt8 = 8
 }
 
 /// The `LiveBrief`s of one chunk of `ExecutionTable`, with bounds that let a search skip the whole
 /// chunk. The bounds only widen, and are reset once the chunk has become empty.
-struct LiveSummary: Sendable {
-  private(set) var briefs: ContiguousArray<LiveBrief> = []
-  private(set) var ids = (minimum: RecordID(.max), maximum: RecordID.none)
-  private(set) var created = (minimum: Instant.distantFuture, maximum: Instant.epoch)
+package struct LiveSummary: Sendable {
+  package private(set) var briefs: ContiguousArray<LiveBrief> = []
+  package private(set) var ids = (minimum: RecordID(.max), maximum: RecordID.none)
+  package private(set) var created = (minimum: Instant.distantFuture, maximum: Instant.epoch)
   /// Bit sets of the job slots and queue slots in the chunk, modulo 64.
-  private(set) var jobs: UInt64 = 0
-  private(set) var queues: UInt64 = 0
+  package private(set) var jobs: UInt64 = 0
+  package private(set) var queues: UInt64 = 0
   /// The number of executions in each state, indexed by `LiveBrief.state`.
   private var counts = SIMD16<Int32>.zero
 
   /// The states that occur in the chunk, as a mask of `LiveBrief.state` bits.
-  var states: UInt8 {
+  package var states: UInt8 {
     [LiveBrief.pending, LiveBrief.running, LiveBrief.delayed, LiveBrief.blocked].reduce(0) {
       counts[Int($1)] > 0 ? $0 | $1 : $0
     }
   }
 
-  static func bit(ofSlot slot: Int32) -> UInt64 { 1 << UInt64(slot & 63) }
+  package static func bit(ofSlot slot: Int32) -> UInt64 { 1 << UInt64(slot & 63) }
 
   mutating func insert(_ execution: borrowing LiveExecution, at index: Int, isOnly: Bool) {
     if isOnly {

@@ -1,12 +1,13 @@
+import Definitions
 import Messages
-import Units
+package import Units
 
 /// A JSON pointer (RFC 6901) that reads one value from a payload. It skips everything else without
 /// decoding it, because it runs in apply and a payload may be several megabytes.
-struct PayloadPointer: Sendable {
+package struct PayloadPointer: Sendable {
   private let steps: [Bytes]
 
-  init(_ text: String) { steps = JSONCursor.steps(ofPointer: text) }
+  package init(_ text: String) { steps = JSONCursor.steps(ofPointer: text) }
 
   /// Returns a hash of the value's exact text, for a value of any size and type. Returns nil if the
   /// value is null or missing.
@@ -20,7 +21,7 @@ struct PayloadPointer: Sendable {
   /// Returns the string at the pointer, or the exact text of a number or boolean. Returns nil for
   /// any other value, and for a value that is too long for a label. If a member name occurs twice,
   /// the first occurrence is used.
-  func label(in payload: Bytes) -> String? {
+  package func label(in payload: Bytes) -> String? {
     var cursor = JSONCursor(payload)
     for step in steps where !cursor.enter(step) { return nil }
     let value = payload[cursor.skipValue()]

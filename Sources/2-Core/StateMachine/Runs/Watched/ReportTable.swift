@@ -1,8 +1,9 @@
-import Units
+import Definitions
+package import Units
 
 /// What each job remembers of the reports about its runs.
-struct ReportTable: Sendable {
-  struct Record: Hashable, Sendable {
+package struct ReportTable: Sendable {
+  package struct Record: Hashable, Sendable {
     /// The hashes of the latest runs whose end was reported, to recognize a repeated report.
     var ended: [UInt64] = []
     /// The latest start by a host's clock. The scheduled times up to this one need no further report.
@@ -12,8 +13,8 @@ struct ReportTable: Sendable {
     /// When the job stopped being watched.
     var handedOver = Instant.epoch
     /// The start and the host of the latest run that was reported although the job is not watched.
-    var duplicate = Instant.epoch
-    var duplicateHost = ""
+    package var duplicate = Instant.epoch
+    package var duplicateHost = ""
   }
 
   /// This exceeds the number of reports that `clusterctl watch` keeps, and so could repeat.
@@ -21,7 +22,7 @@ struct ReportTable: Sendable {
 
   private var records: [RecordID: Record] = [:]
 
-  subscript(job: RecordID) -> Record { records[job] ?? Record() }
+  package subscript(job: RecordID) -> Record { records[job] ?? Record() }
 
   mutating func update(
     _ job: RecordID, _ output: inout ApplyOutput, _ change: (inout Record) -> Void

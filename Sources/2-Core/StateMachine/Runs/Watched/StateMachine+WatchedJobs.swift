@@ -1,9 +1,10 @@
+import Definitions
 public import Messages
 import Units
 
 extension LiveExecution {
   /// Whether the execution waits for a report, or records a reported run, which has no lease.
-  var isWatched: Bool { phase == .running ? token == .none : blocks.contains(.report) }
+  package var isWatched: Bool { phase == .running ? token == .none : blocks.contains(.report) }
 }
 
 /// Records the runs of watched jobs, which something else starts (decision 0090).
@@ -12,7 +13,7 @@ extension StateMachine {
   private static let maxWatchedRuns = 1_000
 
   @inline(__always)
-  func isWatched(job: Int32) -> Bool {
+  package func isWatched(job: Int32) -> Bool {
     jobs[version: jobs[job: job].current].definition.policy.isWatched
   }
 
@@ -215,16 +216,5 @@ extension StateMachine {
     attempt.ended = min(attempt.started + duration, time)
     attempt.started = attempt.ended - duration
     finish(slot, isSuccess ? .completed : .failed, last: attempt, &output)
-  }
-
-  /// The problem lasts until two runs have started without a report in between. The first of them may
-  /// have been the twin of the reported run, or have ended before its own twin was reported.
-  func problemsOfDuplicates(of job: Int32) -> [JobProblem] {
-    let record = reports[jobs[job: job].id]
-    guard record.duplicate != .epoch, isInService(job), case let since = record.duplicate,
-      jobs[job: job].counts.statistics.history.runs.count(where: { $0.ended - $0.duration > since })
-        < 2
-    else { return [] }
-    return [JobProblem(reason: .runsTwice, since: since, host: record.duplicateHost)]
   }
 }

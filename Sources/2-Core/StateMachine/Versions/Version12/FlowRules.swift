@@ -1,3 +1,4 @@
+import Definitions
 import Units
 
 /// The rules that a run follows. They are final once it begins or is approved, and hold for all its
@@ -87,7 +88,7 @@ extension ExecutionOptions {
 extension StateMachine {
   /// Returns whether an execution is a protected cleanup step, or a part of one. Only its own timeout, or
   /// a request that names it, ends such an execution early.
-  func isCleanupPart(_ options: FlowOptions?) -> Bool {
+  package func isCleanupPart(_ options: FlowOptions?) -> Bool {
     flow(cleanedUpBy: options)?.source.options.protectsCleanup == true
   }
 

@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -7,7 +8,7 @@ import Units
 extension StateMachine {
   // MARK: A flow waits and advances
 
-  func waitReasonByRules(ofFlow slot: Int32) -> Admission.WaitReason? {
+  package func waitReasonByRules(ofFlow slot: Int32) -> Admission.WaitReason? {
     let id = executions[slot].id
     return switch flows[id]?.flowRules {
     case .current, .version11: waitReason(ofFlow: slot)
@@ -43,7 +44,7 @@ extension StateMachine {
     }
   }
 
-  func plannedMembersByRules(of slot: Int32, _ source: Flow.Source) -> [FlowMember] {
+  package func plannedMembersByRules(of slot: Int32, _ source: Flow.Source) -> [FlowMember] {
     switch source.options.flowRules {
     case .current, .version11: plannedMembers(of: slot, source)
     case .upToVersion10: plannedMembersUpToVersion10(of: slot, source)
@@ -145,7 +146,7 @@ extension StateMachine {
     }
   }
 
-  func resultPageByRules(for slot: Int32, from first: Int? = nil) -> ResultPage? {
+  package func resultPageByRules(for slot: Int32, from first: Int? = nil) -> ResultPage? {
     let id = executions[slot].id
     return switch flows[id]?.flowRules ?? executions[slot].options.flowRulesAsPart {
     case .current, .version11: resultPage(for: slot, from: first)

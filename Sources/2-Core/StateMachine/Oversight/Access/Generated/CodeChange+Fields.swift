@@ -1,6 +1,7 @@
 // Made by tools/generate from proto/; do not edit.
 // swift-format-ignore-file
 
+import Definitions
 import Messages
 import Units
 
