@@ -50,7 +50,7 @@ public struct StateMachine: Sendable {
   package internal(set) var delayedEvents = DelayedEvents()
   var coalesced = CoalescedEvents()
   var hookCalls = HookCalls()
-  package var reports = ReportTable()
+  package internal(set) var reports = ReportTable()
   package internal(set) var consumers = ConsumerTable()
   package internal(set) var secrets = SecretTable()
   package internal(set) var pools = ResourceTable<PoolState>()

@@ -56,7 +56,10 @@ public struct AccessGrant: Hashable, Sendable {
       || !target.name.isEmpty && names.contains { Glob.matches($0, target.name) }
   }
 
-  package init(binding: String = "", role: Access.Role, modules: [String] = [], queues: [String] = [], names: [String] = [], owner: String = "", team: String = "") {
+  package init(
+    binding: String = "", role: Access.Role, modules: [String] = [], queues: [String] = [],
+    names: [String] = [], owner: String = "", team: String = ""
+  ) {
     self.binding = binding
     self.role = role
     self.modules = modules

@@ -10,7 +10,9 @@ package enum LimitCheck {
   package static let maxKeyBytes = 256
   package static let maxClaims = 8
 
-  package static func count(_ value: UInt32, _ field: String, min: UInt32 = 0, max: UInt32 = maxCount)
+  package static func count(
+    _ value: UInt32, _ field: String, min: UInt32 = 0, max: UInt32 = maxCount
+  )
     throws(Refusal)
   {
     guard (min...max).contains(value) else {

@@ -132,7 +132,9 @@ package struct Filter: Sendable, Hashable {
 
   /// Returns the cost of decoding a record's stored message to read its labels. Anything beyond a
   /// few KiB is a single long field, which only has to be copied.
-  package static func work(toDecode bytes: Int) -> Int { 12 + min(bytes, 8 << 10) / 16 + bytes / 1_024 }
+  package static func work(toDecode bytes: Int) -> Int {
+    12 + min(bytes, 8 << 10) / 16 + bytes / 1_024
+  }
 
   /// The estimated number of comparisons per record, for use when the values are not known.
   package var weight: Int { terms.reduce(0) { $0 + ($1.op == .has ? 4 : 1) } }

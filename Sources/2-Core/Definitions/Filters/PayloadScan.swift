@@ -21,7 +21,9 @@ package struct PayloadScan {
   private var cost: Int
 
   /// Returns the bits of the terms that are true for the payload, or zero if it is not valid JSON.
-  package static func terms(of paths: PayloadPaths, holdingFor payload: Bytes, work: inout Int) -> UInt64 {
+  package static func terms(of paths: PayloadPaths, holdingFor payload: Bytes, work: inout Int)
+    -> UInt64
+  {
     var scan = PayloadScan(paths, payload)
     defer { work += 2 + scan.cost / 16 }
     guard scan.value(at: paths.nodes.indices.last, depth: 0), scan.tokens.consumeEnd() else {

@@ -42,7 +42,10 @@ package struct PayloadTerm: Sendable, Hashable {
     }
   }
 
-  package init(path: [PayloadTerm.Step], op: Filter.Operator, value: PayloadTerm.Value? = nil, text: Bytes, bit: UInt64, other: [PayloadTerm.Step]? = nil) {
+  package init(
+    path: [PayloadTerm.Step], op: Filter.Operator, value: PayloadTerm.Value? = nil, text: Bytes,
+    bit: UInt64, other: [PayloadTerm.Step]? = nil
+  ) {
     self.path = path
     self.op = op
     self.value = value

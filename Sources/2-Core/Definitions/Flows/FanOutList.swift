@@ -13,7 +13,9 @@ package enum FanOutList {
 
   /// Returns one member for each item of the list at `path`.
   /// - Parameter job: the name of the job that the items run.
-  package static func items(at path: [Bytes], in json: Bytes, maxCount: Int) throws(Problem) -> [Bytes] {
+  package static func items(at path: [Bytes], in json: Bytes, maxCount: Int) throws(Problem)
+    -> [Bytes]
+  {
     var cursor = JSONCursor(json)
     for step in path where !cursor.enter(step) { throw .notAList }
     let list = Bytes(json[cursor.skipValue()])

@@ -7,7 +7,8 @@ extension FlowCheck {
 
   /// Validates the conditions and the own settings of steps, after the rest of the job is known to be
   /// valid.
-  package static func stepSettings(of job: Job, _ path: String, at version: UInt32) throws(Refusal) {
+  package static func stepSettings(of job: Job, _ path: String, at version: UInt32) throws(Refusal)
+  {
     let isManifest = path.utf8.starts(with: "manifest/".utf8)
     let parameters = job.steps.isEmpty ? [] : job.parameters?.names ?? []
     var (bytes, earlier) = (0, [String: Set<String>]())

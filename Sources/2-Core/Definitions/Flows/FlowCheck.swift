@@ -136,7 +136,9 @@ package enum FlowCheck {
   }
 
   /// Sorts the steps so that each follows the steps that it needs, and otherwise keeps their order.
-  package static func ordered(_ steps: [FlowStep], _ field: String = "") throws(Refusal) -> [FlowStep] {
+  package static func ordered(_ steps: [FlowStep], _ field: String = "") throws(Refusal)
+    -> [FlowStep]
+  {
     var (order, done, trail) = ([FlowStep](), Set<String>(), [String]())
     func visit(_ name: String) throws(Refusal) {
       guard !done.contains(name), let step = steps.first(where: { $0.name == name }) else { return }

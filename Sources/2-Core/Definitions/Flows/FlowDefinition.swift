@@ -50,7 +50,9 @@ package struct FlowDefinition: Sendable, Hashable {
     }
   }
 
-  package subscript(step name: String) -> FlowStep { wholeRunSteps.first { $0.name == name } ?? FlowStep() }
+  package subscript(step name: String) -> FlowStep {
+    wholeRunSteps.first { $0.name == name } ?? FlowStep()
+  }
 }
 
 /// The values that a step refers to.

@@ -11,7 +11,9 @@ package enum AttemptCheck {
   static let logBytes: ClosedRange<Int64> = 1_024...(1 << 30)
 
   /// - Parameter path: the prefix of the field paths, which is empty or ends with a dot.
-  package static func check(_ retry: RetryPolicy?, _ timeouts: Timeouts?, _ path: String) throws(Refusal) {
+  package static func check(_ retry: RetryPolicy?, _ timeouts: Timeouts?, _ path: String)
+    throws(Refusal)
+  {
     try JobValidation.check(retry.orEmpty, "\(path)retry")
     _ = try Bounds.check(
       span: timeouts?.attempt, "\(path)timeouts.attempt", FieldTable<Job>.maxDuration)
@@ -25,7 +27,9 @@ package enum AttemptCheck {
   }
 
   /// Checks that a value is in range. Zero is always accepted, because it selects the default.
-  package static func check(_ value: some BinaryInteger, in range: ClosedRange<Int64>, _ field: String)
+  package static func check(
+    _ value: some BinaryInteger, in range: ClosedRange<Int64>, _ field: String
+  )
     throws(Refusal)
   {
     let value = Int64(clamping: value)

@@ -24,7 +24,9 @@ public struct Manifest: Sendable {
   static let maxSchedules = 1_000
 
   /// Parses the manifest of a new module.
-  package init(parsing bytes: Bytes, at version: UInt32 = MachineVersion.newest.rawValue) throws(Refusal) {
+  package init(parsing bytes: Bytes, at version: UInt32 = MachineVersion.newest.rawValue)
+    throws(Refusal)
+  {
     try self.init(unnamed: bytes, at: version)
     try completeNames(since: [])
   }

@@ -204,7 +204,9 @@ package struct ModuleRoute: Sendable, Hashable {
   }
 
   /// Compares bytes, because Swift's string equality depends on its Unicode version.
-  package func isSame(as other: ModuleRoute) -> Bool { message.encoded() == other.message.encoded() }
+  package func isSame(as other: ModuleRoute) -> Bool {
+    message.encoded() == other.message.encoded()
+  }
 
   package var message: Module.Route {
     Module.Route(

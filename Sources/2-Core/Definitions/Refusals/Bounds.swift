@@ -27,14 +27,18 @@ package enum Bounds {
     }
   }
 
-  package static func id(_ text: String, _ field: @autoclosure () -> String) throws(Refusal) -> RecordID {
+  package static func id(_ text: String, _ field: @autoclosure () -> String) throws(Refusal)
+    -> RecordID
+  {
     guard let id = RecordID(text: text), id != .none else {
       throw .badID(field(), text: text)
     }
     return id
   }
 
-  package static func check(text: String, _ field: @autoclosure () -> String, _ maximum: Int = Bounds.text)
+  package static func check(
+    text: String, _ field: @autoclosure () -> String, _ maximum: Int = Bounds.text
+  )
     throws(Refusal)
   {
     guard text.utf8.count <= maximum else {
@@ -43,7 +47,9 @@ package enum Bounds {
   }
 
   /// Returns the duration. Throws a refusal if it is negative or above `maximum`.
-  package static func check(span: TimeSpan?, _ field: @autoclosure () -> String, _ maximum: TimeSpan)
+  package static func check(
+    span: TimeSpan?, _ field: @autoclosure () -> String, _ maximum: TimeSpan
+  )
     throws(Refusal) -> TimeSpan?
   {
     guard let span else { return nil }

@@ -38,7 +38,7 @@ extension StateMachine {
     return decideAlerts(cluster: cluster, outputs: Dictionary(outputs) { first, _ in first })
   }
 
-  /// For a conversion, which cannot read logs. The next failure's output is then the first to be compared.
+  /// For a conversion, which cannot read logs. Comparisons of output begin with the next failure.
   package func decideEarlierAlerts() -> Command? {
     // Pagers hold the alerts of those releases under keys without the cluster's ID.
     var planner = AlertPlanner(self, cluster: "")

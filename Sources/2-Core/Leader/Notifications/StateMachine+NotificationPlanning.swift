@@ -4,7 +4,7 @@ import Queries
 public import StateMachine
 public import Units
 
-/// The queries that the leader uses to deliver notifications. Apply never depends on their wording.
+/// Plans the delivery of notifications.
 extension StateMachine {
   public func noticeChannel(named name: String) -> NoticeChannel? {
     notificationState.channel(named: name)

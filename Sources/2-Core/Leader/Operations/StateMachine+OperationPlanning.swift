@@ -3,7 +3,7 @@ public import Queries
 public import StateMachine
 public import Units
 
-/// Counts the items of an operation, and plans its next step. Nothing here is part of apply.
+/// Plans the next step of an operation.
 extension StateMachine {
   /// A step ends when its payloads and labels reach this size.
   private static let bytesPerStep = 256 << 10

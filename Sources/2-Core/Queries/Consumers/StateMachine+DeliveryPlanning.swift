@@ -3,7 +3,7 @@ public import Messages
 public import StateMachine
 public import Units
 
-/// Reads the events for a `DeliverCommand`. Nothing here is part of apply.
+/// Reads the events for a `DeliverCommand`.
 extension StateMachine {
   /// The event that exceeds this limit is the last one included, so a response stays below the 4
   /// MiB limit of standard gRPC clients.

@@ -116,7 +116,7 @@ public struct EventSchema: Sendable {
   public var source: Bytes
 }
 
-/// The effects of event types on publishers, consumers and retention.
+/// The event types, as publishers, consumers and retention see them.
 extension StateMachine {
   public var hasEventTypes: Bool { !eventTypes.isEmpty }
 

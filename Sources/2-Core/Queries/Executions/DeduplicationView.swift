@@ -2,9 +2,6 @@ import Messages
 package import StateMachine
 import Units
 
-/// Among the executions with the same deduplication key, the one with the lowest id holds the key,
-/// and the others are BLOCKED. The order therefore follows from the live records and the pending
-/// batches, and needs no record of its own.
 extension StateMachine {
   /// The violated invariants of deduplication and approval. Takes O(live executions), and is meant
   /// for tests.

@@ -16,7 +16,7 @@ public enum Repair: Hashable, Sendable {
   case closed
 }
 
-/// Only queries use these functions, so their results may change in any release.
+/// Finds out how a failed run can be repaired.
 extension StateMachine {
   package func repair(of failure: JobProblem, job: Int32) -> Repair {
     let run = failure.flow ?? failure.execution

@@ -3,7 +3,7 @@ import Messages
 import StateMachine
 import Units
 
-/// Lists and acknowledges the open incidents, as far as the caller may see them.
+/// Lists the open incidents and the silences, as far as the caller may see them.
 extension StateMachine {
   private static let maxJobNamesPerIncident = 100
 

@@ -16,7 +16,9 @@ package struct LogBlock: Sendable {
   package var chunks: Int
   package var firstKey: Bytes
 
-  package static func key(ofChunk key: Bytes) -> Bytes { [Keys.Kind.logBlock.rawValue] + key.dropFirst() }
+  package static func key(ofChunk key: Bytes) -> Bytes {
+    [Keys.Kind.logBlock.rawValue] + key.dropFirst()
+  }
 
   package func encoded() -> Bytes {
     var record = RecordWriter()
@@ -54,7 +56,10 @@ package struct LogBlock: Sendable {
     answer.last == 1 ? StoreRecord.list(answer.dropLast())?.compactMap(decode) ?? [] : []
   }
 
-  package init(bucket: UInt64, object: String, offset: Int, size: Int, hash: ContentHash, chunks: Int, firstKey: Bytes) {
+  package init(
+    bucket: UInt64, object: String, offset: Int, size: Int, hash: ContentHash, chunks: Int,
+    firstKey: Bytes
+  ) {
     self.bucket = bucket
     self.object = object
     self.offset = offset

@@ -170,7 +170,9 @@ extension StateMachine {
   }
 
   /// Returns the next work for an operation on events, or nil while the consumer's window is full.
-  package func eventWork(of operation: OperationRecord, _ selection: EventSelection) -> OperationWork? {
+  package func eventWork(of operation: OperationRecord, _ selection: EventSelection)
+    -> OperationWork?
+  {
     guard let search = try? search(operation.spec, selection, principal: operation.creator) else {
       // Apply hits the same error, and ends the operation with it.
       return .query(.answer(OperationStepCommand(for: operation).encoded()))

@@ -3,8 +3,7 @@ public import Messages
 public import StateMachine
 public import Units
 
-/// Builds specs from requests, and rejects requests that are invalid regardless of the state. This
-/// is not part of apply.
+/// Builds specs from requests, and rejects requests that are invalid regardless of the state.
 extension OperationSpec {
   public init(replay request: ReplayEventsRequest) throws(Failure) {
     self.init(.replay)

@@ -3,7 +3,7 @@ import Messages
 import StateMachine
 import Units
 
-/// Tells users what a run will execute and where, and ties an approval to that plan.
+/// Tells users what a run will execute, and where.
 extension StateMachine {
   func getRunPlan(_ request: GetRunPlanRequest, _ visibility: Visibility, now: Instant)
     throws(Failure) -> QueryStep

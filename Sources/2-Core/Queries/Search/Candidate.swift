@@ -16,7 +16,7 @@ package struct Candidate: Sendable {
     static let requeueLink = Parts(rawValue: 8)
     static let archive = Parts(rawValue: 16)
 
-  package init(rawValue: UInt8) { self.rawValue = rawValue }
+    package init(rawValue: UInt8) { self.rawValue = rawValue }
   }
 
   /// Keeps a candidate small until its records are read. Most candidates are ruled out before that.

@@ -105,7 +105,9 @@ package struct ExecutionFilter: Sendable {
   }
 
   /// Whether the filter picks out single parts of a run, by their parent or by where they run.
-  package var namesParts: Bool { namesRunner || filter.terms.contains { $0.executionField == .parent } }
+  package var namesParts: Bool {
+    namesRunner || filter.terms.contains { $0.executionField == .parent }
+  }
 
   /// Prepares the `module` field. An execution counts as part of the module that its job currently
   /// belongs to.

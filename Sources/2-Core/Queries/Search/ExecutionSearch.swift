@@ -11,11 +11,13 @@ package struct ExecutionSearch: Sendable {
     package var parts: Candidate.Parts = []
     package var finish: @Sendable (Result) -> QueryStep
 
-  package init(maximum: Int, parts: Candidate.Parts = [], finish: @escaping @Sendable (Result) -> QueryStep) {
-    self.maximum = maximum
-    self.parts = parts
-    self.finish = finish
-  }
+    package init(
+      maximum: Int, parts: Candidate.Parts = [], finish: @escaping @Sendable (Result) -> QueryStep
+    ) {
+      self.maximum = maximum
+      self.parts = parts
+      self.finish = finish
+    }
   }
 
   package struct Result: Sendable {

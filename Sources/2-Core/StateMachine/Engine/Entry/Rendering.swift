@@ -2,16 +2,14 @@ package import Definitions
 package import Messages
 package import Units
 
-/// Converts resources and responses to `carillon.v1` messages. Each feature has its conversions in
-/// its own folder, in a file such as `JobView.swift`.
+/// Converts records to `carillon.v1` messages. This file has the conversions that apply needs, so their
+/// results belong to the machine version. `Queries` adds the views, in files such as `JobView.swift`.
 public enum Rendering {
   /// Returns nil for the epoch, which represents an unset time.
   package static func time(_ instant: Instant) -> Instant? { instant == .epoch ? nil : instant }
 
   package static func text(_ id: RecordID) -> String { id == .none ? "" : id.text }
-}
 
-extension Rendering {
   /// Returns the fields that clients can set, with their effective values.
   package static func definition(of state: ScheduleState) -> Schedule {
     // This module encoded the message itself, so decoding cannot fail.
@@ -60,8 +58,6 @@ extension Rendering {
     }
   }
 
-  // MARK: From records
-
   /// Returns the error message for users: the worker's own message, or a description of the
   /// cluster's fault. These messages are part of stored responses and are matched by filters, so
   /// they must not be reworded.
@@ -79,8 +75,6 @@ extension Rendering {
       "RESULT_TOO_LARGE: the result has \(bytes) bytes, at most \(maximum) are kept"
     }
   }
-
-  // MARK: Values
 
   package static func state(_ state: ExecutionState) -> Execution.State {
     switch state {

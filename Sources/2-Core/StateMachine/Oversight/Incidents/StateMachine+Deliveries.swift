@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// The bookkeeping of deliveries that all machine versions share.
+/// The bookkeeping of deliveries.
 extension StateMachine {
   /// Stores a source, and releases the recoveries that have been waiting for it.
   mutating func store(_ source: AlertSource, of id: RecordID, _ output: inout ApplyOutput) {

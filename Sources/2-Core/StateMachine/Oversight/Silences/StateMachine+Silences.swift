@@ -2,7 +2,7 @@ import Definitions
 package import Messages
 package import Units
 
-/// Creates, lists and ends silences. The code that sends alerts consults `silenceEnd`.
+/// Creates and ends silences. The code that sends alerts consults `silenceEnd`.
 extension StateMachine {
   /// The maximum length of the note of a silence or an acknowledgement, in bytes.
   static let maxAlertNote = 1_024

@@ -2,7 +2,7 @@ import Definitions
 import Messages
 package import Units
 
-/// Stores the watchdog's verdicts, and turns them into problems (decision 0063).
+/// Stores the watchdog's verdicts (decision 0063).
 extension StateMachine {
   /// Whether a scheduled time has created no run for no known reason, and no schedule has created
   /// or skipped a run since. Takes O(1).

@@ -211,7 +211,12 @@ extension StateMachine {
     )
     return record
   }
+}
 
+/// Among the executions with the same deduplication key, the one with the lowest id holds the key,
+/// and the others are BLOCKED. The order therefore follows from the live records and the pending
+/// batches, and needs no record of its own.
+extension StateMachine {
   /// Returns whether the execution holds the key. A repeated claim changes nothing.
   @discardableResult
   mutating func claim(key: Hash128, for id: RecordID) -> Bool {
