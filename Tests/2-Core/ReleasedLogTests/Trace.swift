@@ -82,7 +82,7 @@ struct Trace: Sendable {
         return
           "\(job.name) \(job.number) \(job.deletion) \(job.owner) \(own.isEnabled) \(own.queue) "
           + "\(own.handler) \(own.bundle) \(own.attempts) \(own.timeout) "
-          + "\(own.backoff) \(own.concurrency)"
+          + "\(text(own.backoff)) \(own.concurrency)"
       }
     case .schedule:
       machine.schedules.index(of: id).map { machine.schedules[$0] }.map {
@@ -97,6 +97,13 @@ struct Trace: Sendable {
       }
     default: nil
     }
+  }
+
+  /// The form in which the traces have a backoff.
+  private static func text(_ backoff: Backoff) -> String {
+    "Backoff(kind: StateMachine.Backoff.Kind.\(backoff.kind), initial: \(backoff.initial), "
+      + "cap: \(backoff.cap), jitterPercent: \(backoff.jitterPercent), "
+      + "multiplierPermille: \(backoff.multiplierPermille))"
   }
 
   private static func text(_ key: Bytes) -> String {

@@ -10,14 +10,15 @@ import Units
     let cluster = try await ServiceCluster.start(1)
     var invalid = Job(name: "b", handler: "run")
     invalid.priority = 12
-    let many = (0..<900).map { Job(name: "job-with-a-long-name-\($0)", handler: "run") }
+    // A large request is checked on another thread.
+    let many = (0..<20).map { Job(name: "job\($0)", handler: String(repeating: "x", count: 1_000)) }
     let schedule = Schedule(
       name: "Not A Name", job: "b", timing: .atTime(Instant(seconds: 1 << 32)))
     let requests: [(Messages.Method, any WireMessage, String)] = [
       (Jobs.createJob, CreateJobRequest(job: invalid), "job.priority"),
       (Jobs.updateJob, UpdateJobRequest(job: invalid), "job.priority"),
       (Jobs.applyJobs, ApplyJobsRequest(jobs: [invalid]), "jobs[0].priority"),
-      (Jobs.applyJobs, ApplyJobsRequest(jobs: many + [invalid]), "jobs[900].priority"),
+      (Jobs.applyJobs, ApplyJobsRequest(jobs: many + [invalid]), "jobs[20].priority"),
       (Methods.ScheduleService.createSchedule, CreateScheduleRequest(schedule: schedule), "name"),
       (
         Methods.ModuleService.applyModule,

@@ -56,7 +56,8 @@ struct Substitution {
     ("/secrets.proto", "job backup"), ("/quickstart", "clusterd clusterctl"),
     ("/performance.md", "clusterd clusterctl"), ("/0020-founding.md", "cluster init"),
     ("/alarms.md", "event loop blocked"),
-    // That step runs release 0.6.0, and the others name a container or a process.
+    // Those steps run an earlier release, and the others name a container or a process.
+    ("/upgrading.md", "clusterctl snapshot save"),
     ("/install.md", "clusterctl snapshot restore"), ("/access", "clusterd -- sh"),
     ("/admin.yaml", "clusterd -- sh"),
     ("/carillon-node-and-worker", "clusterd ]"),

@@ -1,12 +1,12 @@
 /// Text that tells an operator what to do, together with the commands that it suggests. The text is built
-/// from the commands, as in `"Read the log with \(command: "logs \(id)")."`.
+/// from the commands, as in `"Read the log with \(command: "clusterctl logs \(id)")."`.
 struct Advice: ExpressibleByStringInterpolation, StringInterpolationProtocol {
   private(set) var text = ""
   /// The complete command lines, in the order in which the text names them.
   private(set) var commands: [String] = []
 
   /// Creates the advice that consists of one command.
-  init(command arguments: String) { appendInterpolation(command: arguments) }
+  init(command: String) { appendInterpolation(command: command) }
 
   init(stringLiteral text: String) { self.text = text }
 
@@ -23,8 +23,7 @@ struct Advice: ExpressibleByStringInterpolation, StringInterpolationProtocol {
     commands += other.commands
   }
 
-  mutating func appendInterpolation(command arguments: String) {
-    let command = "clusterctl \(arguments)"
+  mutating func appendInterpolation(command: String) {
     text += "'\(command)'"
     commands.append(command)
   }

@@ -22,7 +22,10 @@ extension JobHealth {
     if reason == .lastRunFailed, !subject.isEmpty {
       message += " The schedule '\(subject)' has been paused."
       advice =
-        "\(advice) Then resume the schedule with \(command: "schedule resume \(job)/\(subject)")."
+        """
+        \(advice) Then resume the schedule with \
+        \(command: "clusterctl schedule resume \(job)/\(subject)").
+        """
     }
     (nextStep, nextCommand) = (advice.text, advice.commands.first ?? "")
   }
@@ -40,10 +43,10 @@ extension JobHealth {
     }
   }
 
-  private var inspect: Advice { Advice(command: "execution get \(execution)") }
-  private var cancel: Advice { Advice(command: "execution cancel \(execution)") }
-  private var abandon: Advice { Advice(command: "execution abandon \(execution)") }
-  private var logs: Advice { Advice(command: "logs \(execution)") }
+  private var inspect: Advice { Advice(command: "clusterctl execution get \(execution)") }
+  private var cancel: Advice { Advice(command: "clusterctl execution cancel \(execution)") }
+  private var abandon: Advice { Advice(command: "clusterctl execution abandon \(execution)") }
+  private var logs: Advice { Advice(command: "clusterctl logs \(execution)") }
 
   private var onHost: String { host.isEmpty ? "" : " on \(host)" }
 
@@ -60,22 +63,28 @@ extension JobHealth {
       }
     // `clusterctl run` would lose the parameters, the host and the scheduled time of the failed run.
     let again: Advice =
-      "repeat the failed work with \(command: "execution requeue \(flow ?? execution)")."
+      "repeat the failed work with \(command: "clusterctl execution requeue \(flow ?? execution)")."
     let next: Advice =
       switch repair {
       case .underWay(let rerun):
-        "The failed run is being repeated. Follow it with \(command: "execution get \(rerun.text)")."
+        """
+        The failed run is being repeated. Follow it with \
+        \(command: "clusterctl execution get \(rerun.text)").
+        """
       case .flowInProgress:
-        "Its flow is still running. Follow it with \(command: "execution get \(flow ?? execution)")."
+        """
+        Its flow is still running. Follow it with \
+        \(command: "clusterctl execution get \(flow ?? execution)").
+        """
       case .allowed(let run):
         """
         Its flow has allowed the failure. See the step with \(inspect), and repeat it with \
-        \(command: "execution requeue \(run.text) --from STEP").
+        \(command: "clusterctl execution requeue \(run.text) --from STEP").
         """
       case .closed:
         """
         The failure has been dismissed, deleted or repeated, and the job stays failing until a run \
-        succeeds. See its runs with \(command: "execution list --job \(job)").
+        succeeds. See its runs with \(command: "clusterctl execution list --job \(job)").
         """
       case .requeue where detail == "EXPIRED":
         "Make sure that the job has a worker, or gets its approval in time, and \(again)"
@@ -118,7 +127,7 @@ extension JobHealth {
         "The job runs twice: the cluster starts it, and cron also ran it\(onHost) at \(sinceText)",
         """
         Remove the job's line from the crontab. The alert ends after two runs without a report. Or leave \
-        the job to cron with \(command: "job update \(job) --watched").
+        the job to cron with \(command: "clusterctl job update \(job) --watched").
         """
       )
     case .workerLost:
@@ -149,7 +158,8 @@ extension JobHealth {
       return (
         "The cleanup step '\(step)' is waiting for a worker\(onHost), so its run cannot end",
         """
-        Start the worker, and check it with \(command: "worker list"). Or clean up by hand, and end the \
+        Start the worker, and check it with \
+        \(command: "clusterctl worker list"). Or clean up by hand, and end the \
         step with \(cancel).
         """
       )
@@ -163,12 +173,12 @@ extension JobHealth {
       let next: Advice =
         detail == "HOST"
         ? """
-        Check the host with \(command: "host get \(name)"). If it is gone, end the wait with \
+        Check the host with \(command: "clusterctl host get \(name)"). If it is gone, end the wait with \
         \(cancel).
         """
         : """
-        See when its maintenance ends with \(command: "host get \(name)"), or end it now with \
-        \(command: "host resume \(name)").
+        See when its maintenance ends with \(command: "clusterctl host get \(name)"), or end it now with \
+        \(command: "clusterctl host resume \(name)").
         """
       return ("\(run) is waiting for host '\(subject)'", next)
     case .noWorker:
@@ -176,8 +186,9 @@ extension JobHealth {
       return (
         "\(run) is waiting for a suitable worker",
         """
-        Start a suitable worker, and check it with \(command: "worker list"). Or move \(subject) to \
-        another host with \(command: "job update \(step.isEmpty ? job : "JOB") --on HOST").
+        Start a suitable worker, and check it with \
+        \(command: "clusterctl worker list"). Or move \(subject) to \
+        another host with \(command: "clusterctl job update \(step.isEmpty ? job : "JOB") --on HOST").
         """
       )
     case .waitingTooLong:
@@ -197,19 +208,20 @@ extension JobHealth {
     case .pauseImposed where detail == "IMPORT":
       return (
         "An import has replaced the working job '\(subject)' with this job, which is still paused",
-        "Check the job, and enable it with \(command: "job enable \(job)")."
+        "Check the job, and enable it with \(command: "clusterctl job enable \(job)")."
       )
     case .pauseImposed:
       return (
         "The schedule '\(subject)' was paused after a failed run, and has not been resumed",
-        "Resume the schedule with \(command: "schedule resume \(job)/\(subject)")."
+        "Resume the schedule with \(command: "clusterctl schedule resume \(job)/\(subject)")."
       )
     case .noRecentSuccess:
       return (
         "The job has had no successful run for more than \(limitText)",
         """
-        Check its recent runs with \(command: "execution list --job \(job)"), or start one now with \
-        \(command: "run \(job)").
+        Check its recent runs with \
+        \(command: "clusterctl execution list --job \(job)"), or start one now with \
+        \(command: "clusterctl run \(job)").
         """
       )
     case .lastRunFailed, .unspecified, .unrecognized: return ("", "")
@@ -218,20 +230,23 @@ extension JobHealth {
 
   private func raiseLimit(of job: String) -> Advice {
     let update = Advice(
-      command: "job update \(step.isEmpty ? job : "JOB") --notify-longer-than DURATION")
+      command: "clusterctl job update \(step.isEmpty ? job : "JOB") --notify-longer-than DURATION")
     return "If this duration is normal, raise the limit with \(update)."
   }
 
   /// The command that makes up for a run of the schedule `subject`, with that schedule's values.
   private func runNow(_ job: String) -> Advice {
-    Advice(command: subject.isEmpty ? "run \(job)" : "schedule trigger \(job)/\(subject)")
+    Advice(
+      command: subject.isEmpty
+        ? "clusterctl run \(job)" : "clusterctl schedule trigger \(job)/\(subject)")
   }
 
   /// The cluster cannot start, repeat or stop the runs of a watched job, so the advice leads to its host.
   private func sentences(ofWatched job: String, _ usual: Wording) -> Wording {
     let checkCron: Advice = """
       Check that the host is up, that cron is running with the job's line, and that the host's clock and \
-      time zone are right. Then run \(command: "watch \(job) --check") there, as the line's user.
+      time zone are right. Then run \
+      \(command: "clusterctl watch \(job) --check") there, as the line's user.
       """
     switch reason {
     case .lastRunFailed where detail == "EXPIRED":
@@ -262,21 +277,22 @@ extension JobHealth {
       return (
         what + "its run was cancelled, and none has succeeded since",
         """
-        Find that run with \(command: "execution list --job \(job)"), and requeue it to keep its \
+        Find that run with \
+        \(command: "clusterctl execution list --job \(job)"), and requeue it to keep its \
         completed steps. Or start a new one with \(runNow(job)).
         """
       )
     case .unfinished:
       return (
         what + "no run has finished since",
-        "Find the unfinished run with \(command: "execution list --job \(job)")."
+        "Find the unfinished run with \(command: "clusterctl execution list --job \(job)")."
       )
     default:
       return (
         what + "no run was created",
         """
-        \(start) Find the cause with \(command: "doctor") and \
-        \(command: "schedule get \(job)/\(subject)").
+        \(start) Find the cause with \(command: "clusterctl doctor") and \
+        \(command: "clusterctl schedule get \(job)/\(subject)").
         """
       )
     }
@@ -288,42 +304,46 @@ extension JobHealth {
     return switch JobStop.Kind(rawValue: detail) {
     case .schedulePaused:
       (
-        "The schedule '\(subject)' has been paused", Advice(command: "schedule resume \(schedule)"),
-        Advice(command: "schedule pause \(schedule) --permanent")
+        "The schedule '\(subject)' has been paused",
+        Advice(command: "clusterctl schedule resume \(schedule)"),
+        Advice(command: "clusterctl schedule pause \(schedule) --permanent")
       )
     case .scheduleDisabled:
       (
         "The schedule '\(subject)' has been disabled",
-        Advice(command: "schedule update \(schedule) --enable"),
-        Advice(command: "job update \(job) --notify-ignore-disabled")
+        Advice(command: "clusterctl schedule update \(schedule) --enable"),
+        Advice(command: "clusterctl job update \(job) --notify-ignore-disabled")
       )
     case .moduleDisabled:
       (
-        "The module '\(subject)' has been disabled", Advice(command: "module enable \(subject)"),
-        Advice(command: "module disable \(subject) --permanent")
+        "The module '\(subject)' has been disabled",
+        Advice(command: "clusterctl module enable \(subject)"),
+        Advice(command: "clusterctl module disable \(subject) --permanent")
       )
     case .queuePaused:
       (
-        "The queue '\(subject)' has been paused", Advice(command: "queue resume \(subject)"),
-        Advice(command: "queue pause \(subject) --permanent")
+        "The queue '\(subject)' has been paused",
+        Advice(command: "clusterctl queue resume \(subject)"),
+        Advice(command: "clusterctl queue pause \(subject) --permanent")
       )
     case .hostDrained:
       (
         "The host '\(subject)' has been in maintenance",
-        Advice(command: "host resume \(AlertReport.argument(subject))"),
-        Advice(command: "host drain \(AlertReport.argument(subject)) --permanent")
+        Advice(command: "clusterctl host resume \(AlertReport.argument(subject))"),
+        Advice(command: "clusterctl host drain \(AlertReport.argument(subject)) --permanent")
       )
-    case .frozen: ("A freeze has been in effect", Advice(command: "unfreeze \(subject)"), nil)
+    case .frozen:
+      ("A freeze has been in effect", Advice(command: "clusterctl unfreeze \(subject)"), nil)
     case .importDisabled:
       (
         "The import set '\(subject)' has been disabled",
-        Advice(command: "import enable \(AlertReport.argument(subject))"),
-        Advice(command: "import disable \(AlertReport.argument(subject)) --permanent")
+        Advice(command: "clusterctl import enable \(AlertReport.argument(subject))"),
+        Advice(command: "clusterctl import disable \(AlertReport.argument(subject)) --permanent")
       )
     case .jobDisabled, nil:
       (
-        "The job has been disabled", Advice(command: "job enable \(job)"),
-        Advice(command: "job disable \(job) --permanent")
+        "The job has been disabled", Advice(command: "clusterctl job enable \(job)"),
+        Advice(command: "clusterctl job disable \(job) --permanent")
       )
     }
   }
@@ -350,14 +370,15 @@ extension JobHealth {
     case "MISSED":
       let check: Advice =
         subject.isEmpty
-        ? "Check whether the job has caught up with \(command: "execution list --job \(job)")."
+        ? "Check whether the job has caught up with \(command: "clusterctl execution list --job \(job)")."
         : """
-        See the missed times with \(command: "schedule skipped \(job)/\(subject)"). Backfill only those \
+        See the missed times with \
+        \(command: "clusterctl schedule skipped \(job)/\(subject)"). Backfill only those \
         for which no later run has made up.
         """
       return ("\(runs) missed or delayed because the cluster was unavailable", check)
     case "EVENT":
-      let list = Advice(command: "event list --system --name listener.stopped")
+      let list = Advice(command: "clusterctl event list --system --name listener.stopped")
       let what = "The job missed \(count) of its events because of a full queue or another limit"
       let reentry =
         "If the reason is REENTRY, first raise 'reenter', or exclude them with a filter."
@@ -365,7 +386,7 @@ extension JobHealth {
     case "QUEUE_FULL":
       return (
         "\(runs) skipped because the queue was full",
-        "See why the queue is full with \(command: "queue list"). \(start)"
+        "See why the queue is full with \(command: "clusterctl queue list"). \(start)"
       )
     case "REPLACED": return ("\(runs) replaced by a newer run before finishing", next)
     case "WAITING": return ("\(runs) held up by an earlier run", next)
@@ -379,8 +400,9 @@ extension JobHealth {
     return (
       "The job has left out the host \(hosts) had been away for too long",
       """
-      Check the host with \(command: "host get \(name)"), start its worker, and then run the job. If the \
-      host is permanently gone, remove it with \(command: "host forget \(name)").
+      Check the host with \
+      \(command: "clusterctl host get \(name)"), start its worker, and then run the job. If the \
+      host is permanently gone, remove it with \(command: "clusterctl host forget \(name)").
       """
     )
   }
@@ -391,7 +413,8 @@ extension JobHealth {
       "\(runs) work, and no run has succeeded for more than \(JobHealth.text(limit ?? .zero))",
       """
       Find the condition that is not met with \(logs). If the job rarely has \
-      work to do, allow more time with \(command: "job update \(job) --notify-success-within DURATION").
+      work to do, allow more time with \
+      \(command: "clusterctl job update \(job) --notify-success-within DURATION").
       """
     )
   }
