@@ -76,7 +76,9 @@ def make_carriers(files, folder):
             outputs[f"Sources/0-System/CWireMessages/{place}"] = content
         headers.append(stem + ".h")
     outputs["Sources/0-System/CWireMessages/include/accessors.h"] = accessors(headers, outputs)
-    outputs["Sources/0-System/CWireMessages/include/CWireMessages.h"] = umbrella(headers + ["accessors.h"])
+    outputs["Sources/0-System/CWireMessages/include/CWireMessages.h"] = umbrella(
+        headers + ["accessors.h"]
+    )
     return outputs
 
 

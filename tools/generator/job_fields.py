@@ -113,7 +113,13 @@ def code_change(job: list[JobField]) -> Iterator[str]:
     (steps,) = (node for node in job if node.path == "steps")
     step_code = [node.name for node in steps.children if "yes" in node.code_rules]
     is_set = " || ".join(f"$0.{name} != FlowStep().{name}" for name in step_code)
-    yield from ["import Definitions", "import Messages", "import Units", "", "extension CodeChange {"]
+    yield from [
+        "import Definitions",
+        "import Messages",
+        "import Units",
+        "",
+        "extension CodeChange {",
+    ]
     yield "  /// Whether any field's `changes_code` option applies to the change."
     yield "  var needsModuleRights: Bool {"
     for node in having("when_enabled"):

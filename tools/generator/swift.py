@@ -205,7 +205,11 @@ class Generator:
             for nested in message.everything():
                 if not nested.is_map_entry:
                     lines += [""] + self.codec(nested)
-        imports = ["internal import CWireMessages", "internal import CProtobufC", "public import Units"]
+        imports = [
+            "internal import CWireMessages",
+            "internal import CProtobufC",
+            "public import Units",
+        ]
         return HEAD.format(f"proto/{file.name}") + "\n".join(imports + [""] + lines) + "\n"
 
     def message(self, message, name):
