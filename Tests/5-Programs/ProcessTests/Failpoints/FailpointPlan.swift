@@ -100,6 +100,11 @@ enum FailpointExtent: String, Sendable {
 }
 
 enum FailpointPlan {
+  /// Only an earlier release's data reaches these points. The step `conversion` kills nodes at them.
+  static let ofConversion: Set = [
+    "kept.copied", "conversion.checked", "conversion.committed", "conversion.written",
+  ]
+
   static let triggers: [String: FailpointTrigger] = [
     "log.write": .load(leader: false), "log.written": .load(leader: false),
     "log.synced": .load(leader: false), "log.segment.header": .restart,

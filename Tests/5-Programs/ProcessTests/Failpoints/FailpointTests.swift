@@ -25,7 +25,9 @@ extension ProcessTests {
     @Test func losesNothingAtAnyFailpoint() async throws {
       let began = ContinuousClock.now
       let points = try await FailpointTests.names()
-      let unknown = points.filter { FailpointPlan.triggers[$0] == nil }
+      let unknown = points.filter {
+        FailpointPlan.triggers[$0] == nil && !FailpointPlan.ofConversion.contains($0)
+      }
       #expect(unknown.isEmpty, "in no plan: \(unknown.joined(separator: " "))")
       let only = FailpointTests.only
       let planned = points.filter { FailpointPlan.triggers[$0] != nil && $0.hasPrefix(only) }
