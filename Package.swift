@@ -172,7 +172,7 @@ add(
     module(
       "Queries", ["StateMachine", "Definitions", "Units", "Messages"], settings: yieldsLargeStructs),
     module(
-      "Leader", ["Queries", "StateMachine", "Definitions", "Units", "Messages", deque, heap],
+      "Leader", ["Queries", "StateMachine", "Definitions", "Units", "Messages"],
       settings: yieldsLargeStructs),
     module("Conversion", ["Definitions", "Leader", "StateMachine", "Messages", "Units"]),
     module(

@@ -157,6 +157,7 @@ class AgedCluster(OldCluster):
             since = max(one.time for one in self.workload.acknowledged("ExecutionService.Enqueue"))
             # The streaming worker does not record which of its messages got a response.
             unanswered |= self.workload.unanswered | {"stream"}
+            unanswered = unanswered.union(*(host.unanswered for host in self.workload.hosts))
         differences = tables.compare(self.reference, found, since, time.time() + 2, unanswered)
         require_none(f"the records differ from those of {REFERENCE.name}", differences)
 

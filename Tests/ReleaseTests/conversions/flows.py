@@ -112,6 +112,8 @@ class Host:
         # The run's tag and the step of each attempt that has done its work, by execution and attempt.
         self.done: dict[tuple[str, int], tuple[str, str]] = {}
         self.acknowledged: set[str] = set()
+        # The tags of the runs with a report that may or may not have been committed.
+        self.unanswered: set[str] = set()
         self.holds = True
 
     def work(self, stopped: threading.Event) -> None:
@@ -150,6 +152,8 @@ class Host:
         try:
             state = plain(method(lease, **fields))["state"]
         except Refused as refused:
+            if refused.code in TRANSIENT and lease.execution in self.open:
+                self.unanswered.add(json.loads(self.open[lease.execution].payload)["tag"])
             if refused.reason not in ("TOKEN_STALE", "LEASE_LOST", "EXECUTION_TERMINAL"):
                 raise
             state = ""

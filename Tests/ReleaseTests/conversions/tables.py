@@ -115,6 +115,8 @@ def compare(
         known: dict[str, set[str]] = {}
         collect_fields([*wanted[table].values()], table, known)
         known[table] = known.get(table, set()) - VOLATILE.get(table, set())
+        if unanswered and table == "queues":
+            known[table].discard("blocked")
         for name in sorted(wanted[table].keys() | found[table].keys()):
             left, right = wanted[table].get(name), found[table].get(name)
             record, text = left or right or {}, json.dumps([left, right])

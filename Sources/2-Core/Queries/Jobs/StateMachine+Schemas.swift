@@ -3,19 +3,6 @@ public import Messages
 public import StateMachine
 public import Units
 
-/// A reference to a job in a request or a record.
-public enum JobReference: Hashable, Sendable {
-  case nameOrID(String)
-  case id(RecordID)
-}
-
-/// Identifies one version of a job's definition. A compiled schema stays valid while the stamp is
-/// unchanged.
-public struct JobStamp: Hashable, Sendable {
-  public var job: RecordID
-  public var number: UInt64
-}
-
 /// A change that needs payload validation: a command gives a job a payload schema, or adds a
 /// schedule to a job that has one.
 public struct SchemaChange: Hashable, Sendable {
@@ -46,19 +33,6 @@ public struct SchedulePayload: Hashable, Sendable {
 /// The queries that `Services` needs to validate payloads before they are logged. Apply does not
 /// validate them, because a bug in the validator could then never be fixed.
 extension StateMachine {
-  @inline(__always)
-  public func stamp(of job: JobReference) -> JobStamp? {
-    let slot: Int32? =
-      switch job {
-      case .nameOrID(let text): jobs.slot(nameOrID: text)
-      case .id(let id): jobs.slot(of: id)
-      }
-    guard let slot, jobs[job: slot].deletion == .none || jobs[job: slot].live > 0 else {
-      return nil
-    }
-    return JobStamp(job: jobs[job: slot].id, number: jobs[job: slot].number)
-  }
-
   /// Returns the job's name and payload schema, or nil if it has no schema.
   public func payloadSchema(ofJob id: RecordID) -> (job: String, schema: Bytes)? {
     guard let slot = jobs.slot(of: id) else { return nil }

@@ -1,5 +1,5 @@
 public import Definitions
-public import Queries
+import Queries
 import Replica
 public import StateMachine
 

@@ -1,8 +1,6 @@
 import Definitions
 import DequeModule
 import Messages
-import Queries
-public import StateMachine
 public import Units
 
 /// A session and the number of additional leases that its worker has requested.

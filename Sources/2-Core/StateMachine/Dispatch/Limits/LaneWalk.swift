@@ -1,5 +1,4 @@
 import HeapModule
-import StateMachine
 import Units
 
 /// Visits the executions of one lane tree in the order in which they would start, without changing

@@ -1,4 +1,3 @@
-import StateMachine
 import Units
 
 /// Caches the sessions that can run each kind of work that has requirements. The leader keeps the

@@ -1,5 +1,4 @@
 import Definitions
-package import StateMachine
 package import Units
 
 /// Decides which runs of an order group wait for its earlier, late runs (decision 0091). It stores
@@ -50,7 +49,7 @@ package struct StartOrder {
 
   /// Returns the time up to which an execution's wait is no reason for an alert. A run whose
   /// predecessor has just ended needs a moment to start.
-  mutating func excusedUntil(_ slot: Int32, in machine: StateMachine) -> Instant {
+  package mutating func excusedUntil(_ slot: Int32, in machine: StateMachine) -> Instant {
     guard let (group, _, _) = group(of: slot, in: machine) else { return .epoch }
     let released = Self.isAboutToStart(slot, in: machine) ? group.lastEnd : .epoch
     return max(released, wait(of: slot, in: machine)?.until ?? .epoch)

@@ -2,8 +2,6 @@ import Definitions
 import DequeModule
 import HeapModule
 import Messages
-import Queries
-public import StateMachine
 public import Units
 
 extension StateMachine {

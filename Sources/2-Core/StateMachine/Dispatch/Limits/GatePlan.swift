@@ -1,5 +1,4 @@
 import Messages
-import StateMachine
 import Units
 
 /// Tracks what the executions matched in one round of dispatch will take from gates.
