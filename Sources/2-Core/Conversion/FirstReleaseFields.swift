@@ -44,7 +44,8 @@ enum FirstReleaseFields {
   private static let target = Shape(1...5)
   private static let complete = Shape(1...7, inner: [5: eventDraft, 6: enqueueRequest])
   private static let eventDraft = Shape(1...9)
-  private static let fail = Shape(1...15, inner: [13: eventDraft])
+  // That release knew `signal`, but did not turn it into an exit code.
+  private static let fail = Shape(1...5, 7...15, inner: [13: eventDraft])
   private static let logChunk = Shape(1...9)
   private static let hello = Shape(1...15)
   private static let job = Shape(
