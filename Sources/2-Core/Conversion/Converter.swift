@@ -34,7 +34,7 @@ public struct Converter {
     let isEarlier = machine.version < StateMachine.oldestVersion
     let first = output.outcomes.count
     machine.apply(index: index, term: term, batch: batch, into: &output) { machine, item, output in
-      // Apply used to decide who is notified. Today the leader does, and it has not run yet.
+      // An earlier log has no decisions about alerts, so the converter makes them for the leader.
       if isEarlier, output.outcomes.count == first,
         let decisions = machine.decideEarlierAlerts()
       {

@@ -73,6 +73,7 @@ class AgedCluster(OldCluster):
         with self.workload.running():
             self.work(self.random.randint(300, 700))
             for node in self.random.sample(nodes, len(nodes)):
+                # The pause waits for nothing: it lets the logs of the nodes end at different entries.
                 time.sleep(self.random.choice([0, 0, 0.2]))
                 node.send_signal(self.random.choice(list(signals)))
             self.workload.stopped.set()

@@ -27,7 +27,7 @@ public enum MachineVersion: UInt32, Sendable, CaseIterable {
   // The cluster's version is a plain number, because a log may contain a version that this build
   // does not know.
 
-  /// What the oldest version has is always there, also while earlier data is converted.
+  /// The features of the oldest version count as supported even while earlier data is converted.
   @inlinable
   public static func >= (version: UInt32, since: MachineVersion) -> Bool {
     version >= since.rawValue || since == .v12

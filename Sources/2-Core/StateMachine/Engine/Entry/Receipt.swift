@@ -2,7 +2,7 @@ package import Definitions
 package import Messages
 package import Units
 
-/// What a command has done, as IDs and facts. The `Responder` turns it into the command's response.
+/// The result of a command, as IDs and facts. The `Responder` turns it into the command's response.
 package enum Receipt {
   case job(Int32, warnings: [Warning] = [])
   /// `changed` begins with the job, and continues with the flows that run it.

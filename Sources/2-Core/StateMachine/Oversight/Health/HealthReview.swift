@@ -12,7 +12,7 @@ package struct HealthReview: Hashable, Sendable {
   package var end: RunEnd?
 }
 
-/// What a job's ended and missed runs say about its health.
+/// The failed and missed runs that count against a job's health.
 package struct HealthHistory: Hashable, Sendable {
   /// Nil unless the last conclusive run has failed.
   package var failures: FailureStreak?
@@ -29,7 +29,7 @@ package struct FailureStreak: Hashable, Sendable {
   package var last: LastFailure?
 }
 
-/// What notifications and events say about an execution, which may have left memory.
+/// The details of an execution that notifications and events need, even after it has ended.
 package struct RunReference: Hashable, Sendable {
   var id: RecordID
   var root: RecordID
