@@ -176,7 +176,8 @@ add(
       settings: yieldsLargeStructs),
     module("Conversion", ["Definitions", "Leader", "StateMachine", "Messages", "Units"]),
     module(
-      "Scheduler", ["Definitions", "Leader", "StateMachine", "Cron", "Units", "Messages", heap]),
+      "Scheduler",
+      ["Definitions", "Leader", "Queries", "StateMachine", "Cron", "Units", "Messages", heap]),
     module(
       "Replica",
       [
@@ -553,8 +554,7 @@ add(
       "SimulatorTests",
       [
         "TestKit", "HistoryReader", "Simulator", "Checkers", "Replica", "Raft", "Definitions",
-        "Leader", "Queries", "StateMachine",
-        "Journal", "Units",
+        "Leader", "Queries", "StateMachine", "Journal", "Messages", "Units",
       ]),
     program(
       "fuzz",

@@ -39,8 +39,10 @@ struct DueCalendar: Sendable {
   /// The cache is cleared when it reaches this size, which also evicts deleted schedules.
   private static let maxParsed = 200_000
 
-  /// The total cost of all calls to `stretch`.
+  /// The total cost of all calls to `stretch`, and of the walks over single times.
   private(set) var work = 0
+
+  mutating func addWork(_ cost: Int) { work += cost }
 
   init() {}
 

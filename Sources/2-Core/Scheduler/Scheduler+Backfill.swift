@@ -1,33 +1,47 @@
+import Leader
+package import Queries
 public import StateMachine
 public import Units
 
 extension Scheduler {
-  /// Returns the next step of a backfill, with scheduled times from the schedule's current
-  /// definition.
+  /// Plans the next step of a backfill. Its result is an `OperationStepCommand`.
   /// - Parameter schedule: Nil if the schedule was deleted. Apply then ends the operation.
-  public mutating func step(
-    of operation: OperationRecord, _ schedule: ScheduleState?, maximum: Int, zones: ZoneState
-  ) -> OperationStepCommand {
-    var step = OperationStepCommand(for: operation)
-    guard let schedule else { return step }
-    calendar.setZones(zones)
+  package mutating func step(
+    of operation: OperationRecord, _ schedule: ScheduleState?, maximum: Int,
+    in machine: StateMachine
+  ) -> QueryStep {
+    var (step, backfill) = (OperationStepCommand(for: operation), operation.spec.backfill)
+    guard let schedule else { return .answer(step.encoded()) }
+    if machine.mutations.contains(.repeatsDoneTimes) { backfill.repeats = true }
+    calendar.setZones(machine.zones)
     step.scheduleVersion = schedule.number
-    let end = operation.spec.backfill.end
-    var due = calendar.next(of: schedule, after: operation.lastDue)
-    let limit = calendar.work + DueCalendar.maxWork
-    while due < end, calendar.work < limit {
-      let stretch = calendar.stretch(of: schedule, from: due)
-      if (stretch.cause != nil) == operation.spec.backfill.runsExcluded {
-        guard step.dueTimes.count < maximum else { break }
-        step.dueTimes.append(due)
-        due = calendar.next(of: schedule, after: due)
-      } else {
-        step.searchedThrough = min(stretch.end, end) - .microseconds(1)
-        due = calendar.next(of: schedule, after: step.searchedThrough)
-      }
+    let reached = calendar.walk(
+      backfill, of: schedule, in: machine.schedules.times[schedule.id], after: operation.lastDue,
+      owed: machine.owedTimes(of: schedule.id), maxWork: DueCalendar.maxWork
+    ) { due in
+      guard step.dueTimes.count < maximum else { return false }
+      step.dueTimes.append(due)
+      return true
     }
-    step.isFinal = due >= end
-    return step
+    if let reached { step.searchedThrough = reached } else { step.isFinal = true }
+    return machine.addingFailedRun(to: step, of: backfill)
+  }
+
+  /// Counts the times that a backfill runs, but stops after `limit`. This is too slow for the event loop.
+  package static func countRuns(
+    of backfill: OperationSpec.Backfill, _ schedule: ScheduleState, in history: TimeHistory,
+    owed: [StateRange], zones: ZoneState, limit: UInt64
+  ) -> UInt64 {
+    var (calendar, count) = (DueCalendar(), UInt64(0))
+    calendar.setZones(zones)
+    _ = calendar.walk(
+      backfill, of: schedule, in: history, after: backfill.start - .microseconds(1), owed: owed,
+      maxWork: .max
+    ) { _ in
+      count += 1
+      return count <= limit
+    }
+    return count
   }
 
   /// Counts the scheduled times from `start` up to but not including `end`. The cost is roughly

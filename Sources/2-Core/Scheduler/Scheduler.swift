@@ -1,4 +1,5 @@
 import Cron
+import Definitions
 public import StateMachine
 public import Units
 
@@ -68,6 +69,15 @@ public struct Scheduler: Sendable {
   private mutating func compute(_ machine: StateMachine, _ decisions: inout Decisions) {
     guard machine.hasUncomputedSchedules else { return }
     let limit = calendar.work + DueCalendar.maxWork
+    var gaps = FillGapsCommand()
+    for gap in machine.openGaps(limit: Scheduler.maxPlans) where calendar.work < limit {
+      let first = calendar.next(of: gap, after: gap.decided)
+      let (pieces, next) = calendar.pieces(of: gap, from: first, before: gap.end.justAfter)
+      gaps.items.append(.init(of: gap, pieces: pieces, isCut: next <= gap.end))
+    }
+    if !gaps.items.isEmpty {
+      decisions.commands.append(Command(CommandHeader(.fillGaps), body: gaps.encoded()))
+    }
     let items = machine.uncomputedSchedules(limit: Scheduler.maxDecisions).compactMap { schedule in
       calendar.work < limit ? calendar.nextDue(of: schedule) : nil
     }
@@ -112,7 +122,7 @@ public struct Scheduler: Sendable {
     _ fires: inout [FireCommand]
   ) {
     guard var due = schedule.next, due <= now else { return }
-    let zones = machine.zones.hash
+    let (zones, catchUp) = (machine.zones.hash, machine.catchUpPolicy(of: schedule))
     let oldest = max(now - schedule.lateness, machine.restore.missedEnd)
     // Each command may count as one run. Apply ignores commands beyond the schedule's limit of
     // runs.
@@ -124,8 +134,21 @@ public struct Scheduler: Sendable {
       let bound = min(
         choice?.end ?? oldest,
         machine.freezeEdge(after: due, of: schedule.id))
-      let range = missed(
-        schedule, choice?.policy ?? schedule.catchUp, zones, from: due, before: bound, now)
+      let policy = choice?.policy ?? catchUp
+      var range = missed(schedule, policy, zones, from: due, before: bound, now)
+      if machine.version.follows(.scheduledTimes), range.count > 1 {
+        let (pieces, next) = calendar.pieces(
+          of: schedule, from: due, before: range.through.justAfter)
+        // An owed time must be recorded, so the next call continues with the rest.
+        if next <= range.through, schedule.needsEachTime {
+          range = missed(schedule, policy, zones, from: due, before: next, now)
+        }
+        range.pieces = pieces.compactMap { piece in
+          piece.times.part(before: range.through.justAfter).map {
+            TimePiece($0, exclusion: piece.exclusion)
+          }
+        }
+      }
       fires.append(range)
       guard range.next >= oldest else { return }
       left -= 1
@@ -139,7 +162,7 @@ public struct Scheduler: Sendable {
           schedule: schedule.id, number: schedule.number, zones: zones, due: due, through: due,
           count: 1,
           // The entry may be stamped late enough for this time to count as missed.
-          madeUp: schedule.catchUp == .all ? [due] : [], next: next))
+          madeUp: catchUp == .all ? [due] : [], next: next))
       if let cause = calendar.stretch(of: schedule, from: due).cause {
         fires[fires.count - 1].excluded = .init(due...due, count: 1, calendar: cause.calendar)
         fires[fires.count - 1].madeUp = []
@@ -205,6 +228,13 @@ public struct Scheduler: Sendable {
       time = calendar.nextRun(of: schedule, after: time)
     }
     return command
+  }
+
+  /// Returns the offset from UTC that a time has in its schedule's zone, or nil for UTC.
+  package mutating func utcOffset(of time: ScheduledTime, zones: ZoneState) -> TimeSpan? {
+    guard !time.zone.isEmpty else { return nil }
+    calendar.setZones(zones)
+    return calendar.zone(time.zone).map { .seconds($0.segment(at: time.due).offset) }
   }
 
   /// Returns the next scheduled times that would change with another zone bundle, for a

@@ -116,4 +116,12 @@ package struct StateMutations: OptionSet, Sendable {
   package static let entersForeignQueues = StateMutations(rawValue: 1 << 57)
   /// A command without retries is repeated after a lost attempt, like a handler.
   package static let repeatsCommands = StateMutations(rawValue: 1 << 58)
+  /// A requeue starts beside the live run of its scheduled time.
+  package static let sharesTimes = StateMutations(rawValue: 1 << 36)
+  /// A backfill repeats the times that are done.
+  package static let repeatsDoneTimes = StateMutations(rawValue: 1 << 37)
+  /// The times during a pause get no state.
+  package static let forgetsPausedTimes = StateMutations(rawValue: 1 << 38)
+  /// A job is healthy although it owes a time.
+  package static let hidesOwedTimes = StateMutations(rawValue: 1 << 39)
 }

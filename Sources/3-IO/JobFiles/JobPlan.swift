@@ -126,6 +126,9 @@ package struct JobPlan {
     for index in schedules.indices {
       let old = storedSchedules.first { $0.name == schedules[index].schedule.name }
       schedules[index].schedule.enabled = schedules[index].schedule.enabled ?? old?.enabled
+      if old?.catchUpByUpgrade == true, schedules[index].schedule.catchUp == .unspecified {
+        schedules[index].schedule.catchUp = .each
+      }
       schedules[index].schedule.id = old?.id ?? ""
       schedules[index].schedule.version = old?.version ?? 0
     }

@@ -29,7 +29,10 @@ package struct JobSpec: Hashable, Sendable {
     (blank.lateness, blank.catchUpWindow) = (settings.lateness, settings.catchUpWindow)
     let defaults = FieldValues(of: blank)
     self.schedules = schedules.sorted { $0.name < $1.name }.map { schedule in
-      JobSpec.plain(FieldValues(of: schedule)).filter {
+      var schedule = schedule
+      // This overlap policy implies `each`.
+      if schedule.overlap == .bufferAll, schedule.catchUp == .each { schedule.catchUp = .latest }
+      return JobSpec.plain(FieldValues(of: schedule)).filter {
         $0.key != "job" && defaults[$0.key] != $0.value
       }
     }

@@ -24,21 +24,18 @@ struct JobService {
     executeJob(&router, Method.executeJob)
   }
 
-  /// Gives a healthy job a next step if one of its earlier runs has left work undone.
+  /// Gives a healthy job a next step if it still has dead letters.
   private func getJob(_ router: inout Router, _ method: Messages.Method) {
     let node = context.node
     node.serve(into: &router, method, .read, isForwardable: true) { call in
       do throws(Failure) {
         let name = try GetJobRequest(decoding: call.request).job
         node.query(Query(.getJob, call.request), try context.freshness(call), for: call) { answer in
-          guard node.readMachine({ $0.mayHaveUndoneWork(name) }) == true,
-            let job = try? Job(decoding: answer.result.get()), job.health?.state == .healthy
+          guard let advice = node.readMachine({ $0.adviceAboutLetters(ofJob: name) }),
+            var job = try? Job(decoding: answer.result.get()), job.health?.state == .healthy
           else { return call.finish(answer) }
-          node.recentRuns(of: job.name, for: call) { [job] runs in
-            var job = job
-            job.health = runs.advice ?? job.health
-            call.respond(job.encoded(), at: answer.position)
-          }
+          job.health = advice
+          call.respond(job.encoded(), at: answer.position)
         }
       } catch {
         call.fail(error, at: node.appliedPosition)

@@ -141,7 +141,14 @@ struct JobWrites {
     if kind == .applyJobs, let set = try? ApplyJobsResponse(decoding: bytes) {
       // These warnings would show a viewer which secrets exist, and which files a bundle has.
       guard call.requester.principal.rights.mayApplyJobs else { return call.finish(answer) }
-      check(set.items.map(\.after), call) { jobs in
+      let stated = ((try? ApplyJobsRequest(decoding: call.request))?.schedules ?? [])
+      let unstated = Dictionary(grouping: stated.filter { $0.catchUp == .unspecified }, by: \.job)
+      let listed = Set(stated.map(\.job))
+      let jobs = set.items.map { item in
+        askingAboutCatchUp(
+          item.after, of: listed.contains(item.job) ? unstated[item.job]?.first?.name : "")
+      }
+      check(jobs, call) { jobs in
         var set = set
         for (index, job) in jobs.enumerated() { set.items[index].after = job }
         call.respond(set.encoded(), at: answer.position)
@@ -149,6 +156,7 @@ struct JobWrites {
     } else {
       var job = try? Job(decoding: bytes)
       if kind == .createJob, let made = job { job?.nextRunTime = firstRun(of: made) }
+      if kind == .createJob { job = askingAboutCatchUp(job, of: "") }
       if kind == .rollbackJob, let made = job {
         job?.codedWarnings += made.syncWarnings() + made.ignoredFieldWarnings()
       }
@@ -156,6 +164,16 @@ struct JobWrites {
         call.respond(jobs[0]?.encoded() ?? bytes, at: answer.position)
       }
     }
+  }
+
+  /// - Parameter schedule: the name of one that states no catch-up policy, or empty for the default.
+  private func askingAboutCatchUp(_ job: Job?, of schedule: String?) -> Job? {
+    guard var job, let schedule,
+      let question = context.node.questionAboutCatchUp(
+        of: schedule.isEmpty ? "default" : schedule, job: job.name)
+    else { return job }
+    job.codedWarnings.append(Warning(message: question))
+    return job
   }
 
   /// Computes a new job's first run time, because the leader stores it only in a later log entry.

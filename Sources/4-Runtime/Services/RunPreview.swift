@@ -58,17 +58,14 @@ struct RunPreview {
       } else {
         values.schedules = stored.schedules.prefix(20).map { ($0.name, $0.payload) }
       }
-      context.node.recentRuns(of: job, since: earlier, for: call) { [values] runs in
+      context.node.laterRuns(than: earlier, for: call) { [values] runs in
         context.checkOffLoop(bytes: values.given.count + (earlier?.payload.count ?? 0)) {
           call.fail($0, at: answer.position)
         } then: {
           call.respond($0, at: answer.position)
         } work: {
           var plan = plan
-          let open = plan.hasWarning(.failureOpen) ? nil : runs.warningAboutUndoneWork
-          if let warning = earlier.map({ runs.warning(aboutRepeating: $0.id) }) ?? open {
-            plan.codedWarnings.append(warning)
-          }
+          if let warning = runs?.warning { plan.codedWarnings.append(warning) }
           if let earlier,
             [earlier.endReason, earlier.failedPart?.endReason].contains("ATTEMPT_LOST")
           {

@@ -25,6 +25,15 @@ struct ScheduleService {
       try Checks.json(request.payload, request.contentType, at: "payload")
     }
     context.registerWrite(&router, Method.skipDueTimes, .skipDueTimes)
+    context.registerWrite(&router, Method.dismissScheduledTimes, .dismissTimes)
+    context.node.serve(into: &router, Method.listScheduledTimes, .read, isForwardable: true) {
+      [context] call in
+      do throws(Failure) {
+        try ScheduledTimeList.start(call, context)
+      } catch {
+        call.fail(error, at: context.node.appliedPosition)
+      }
+    }
     context.node.serve(into: &router, Method.forecast, .read, isForwardable: true) {
       [context] call in
       do throws(Failure) {
@@ -89,6 +98,11 @@ struct ScheduleService {
       let state = node.readMachine({ $0.schedule(id) }), state.isActive,
       let zone = try? Checks(node).zone(state.zone, at: "schedule.zone")
     else { return call.finish(answer) }
+    if (try? CreateScheduleRequest(decoding: call.request))?.schedule?.catchUp == .unspecified,
+      let question = node.questionAboutCatchUp(of: schedule.name, job: schedule.job)
+    {
+      schedule.warnings.append(question)
+    }
     let bundle = node.zones
     let isAccepted = node.runOffLoop(bytes: bytes.count) {
       SchedulePreview(of: state, in: zone, after: created, count: 1, now: created, bundle: bundle)

@@ -36,22 +36,20 @@ import Units
   }
 
   /// Makes all steps that are possible, each twice and each with the scheduler of a new leader.
-  private func proceed(_ leader: inout SchedulingLeader, _ id: RecordID, at now: Instant) {
+  private func proceed(_ leader: inout SchedulingLeader, _ id: RecordID, at now: Instant) throws {
     while let operation = leader.machine.operations[id], operation.state == .running,
       case .dueTimes(let schedule, let maximum)? = leader.machine.nextWork(
         of: operation, now: max(now, leader.machine.time))
     {
-      var scheduler = Scheduler()
-      let step = scheduler.step(
-        of: operation, schedule, maximum: maximum, zones: leader.machine.zones)
-      let command = Command(CommandHeader(.operationStep), body: step.encoded())
+      leader.scheduler = Scheduler()
+      let command = try leader.step(of: operation, schedule, maximum: maximum)
       leader.apply([command, command], at: now)
     }
   }
 
   @Test func eachDueTimeOfTheRangeIsMadeUpOnce() throws {
     var (leader, id) = try start(.allow)
-    proceed(&leader, id, at: now)
+    try proceed(&leader, id, at: now)
     #expect(
       leader.creationRecords.map(\.due)
         == (0..<300).map { time("2026-02-28T19:00:00Z") + .minutes($0) })
@@ -63,29 +61,31 @@ import Units
       let cancel = CancelExecutionRequest(execution: run.text).encoded()
       leader.apply([Command(CommandHeader(.cancelExecution), body: cancel)], at: now)
     }
-    proceed(&leader, id, at: now)
+    try proceed(&leader, id, at: now)
     #expect(leader.machine.operations[id]?.state == .failed && leader.creationRecords.count == 300)
   }
 
   @Test(arguments: [OverlapPolicy.bufferAll, .skip])
   func liveExecutionHoldsBackTheNextOrHasItSkipped(overlap: OverlapPolicy) throws {
     var (leader, id) = try start(overlap)
-    proceed(&leader, id, at: now)
+    try proceed(&leader, id, at: now)
     let live = try #require(leader.machine.allSchedules.first?.live.first)
     let cancel = CancelExecutionRequest(execution: live.text).encoded()
     leader.apply([Command(CommandHeader(.cancelExecution), body: cancel)], at: now)
-    proceed(&leader, id, at: now)
+    try proceed(&leader, id, at: now)
     #expect(leader.creationRecords.count == (overlap == .skip ? 1 : 2))
     #expect(leader.machine.operations[id]?.state == (overlap == .skip ? .failed : .running))
   }
 
   @Test func rateSpacesTheExecutionsAndADeletedScheduleEndsIt() throws {
     var (leader, id) = try start(.allow, spacing: .seconds(2))
-    for second in Int64(1)...10 { proceed(&leader, id, at: now + .milliseconds(1_001 * second)) }
+    for second in Int64(1)...10 {
+      try proceed(&leader, id, at: now + .milliseconds(1_001 * second))
+    }
     #expect(leader.creationRecords.count == 5)
     let delete = DeleteScheduleRequest(schedule: "work/s").encoded()
     leader.apply([Command(CommandHeader(.deleteSchedule), body: delete)], at: now)
-    proceed(&leader, id, at: now + .minutes(1))
+    try proceed(&leader, id, at: now + .minutes(1))
     #expect(
       leader.machine.operations[id]?.state == .failed
         && leader.machine.operations[id]?.error?.reason == .notFound)

@@ -20,9 +20,9 @@ extension SchedulingLeader {
     for _ in 0..<100 {
       guard let operation = machine.operations.running.last.flatMap({ machine.operations[$0] })
       else { return }
-      let step = scheduler.step(of: operation, state, maximum: 7, zones: machine.zones)
-      apply([Command(CommandHeader(.operationStep), body: step.encoded())], at: end)
-      if step.isFinal { return }
+      let command = try step(of: operation, state, maximum: 7)
+      apply([command], at: end)
+      if OperationStepCommand(command.body[...])?.isFinal == true { return }
     }
     Issue.record("the backfill does not end")
   }

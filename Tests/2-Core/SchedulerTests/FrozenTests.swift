@@ -93,9 +93,10 @@ extension SchedulingLeader {
   @Test func rangeAcrossTheEndOfAFreezeIsVoid() {
     var leader = SchedulerTests.hourly()
     leader.freeze(at: hour(0), until: hour(2))
-    let fire = FireCommand(
+    var fire = FireCommand(
       schedule: leader.state.id, number: leader.state.number, zones: .zero, due: hour(1),
       through: hour(2), count: 2, next: hour(3))
+    fire.pieces = [TimePiece(TimeSeries(hour(1), step: .hours(1), count: 2))]
     leader.apply([Command(CommandHeader(.fire), body: fire.encoded())], at: hour(2) + .minutes(30))
     #expect(leader.state.next == hour(1))
   }
@@ -111,7 +112,9 @@ extension SchedulingLeader {
   @Test func onlyAdjacentSkipsOfOneCauseAreMerged() throws {
     var leader = SchedulerTests.hourly { $0.overlap = .skip }
     leader.skip([1, 2, 4])
-    leader.run(1...6)
+    leader.run(1...3)
+    leader.startRuns()
+    leader.run(4...6)
     leader.send(.pauseSchedule, PauseScheduleRequest(schedule: "s"))
     leader.send(.resumeSchedule, ResumeScheduleRequest(schedule: "s"), at: hour(8) + .minutes(1))
     leader.run(9...9)
@@ -143,6 +146,7 @@ extension SchedulingLeader {
         leader.send(.unfreeze, UnfreezeRequest(freeze: freeze.id), at: now)
       default: leader.runUntilIdle(at: now)
       }
+      leader.startRuns()
     }
     leader.runUntilIdle(at: now)
     for freeze in try leader.freezes {
@@ -150,12 +154,16 @@ extension SchedulingLeader {
       #expect(!leader.creationRecords.contains { duration.contains($0.due) })
     }
     let skips = try leader.skips
-    let ran = leader.creationRecords.reduce(0) { $0 + $1.standsFor }
-    let left = skips.filter(\.madeUpBy.isEmpty).reduce(0) { $0 + $1.count }
+    let ran = UInt64(leader.creationRecords.count)
+    // The newest time of a range that was made up has had the run.
+    let left = skips.reduce(0) { $0 + $1.count - ($1.madeUpBy.isEmpty ? 0 : 1) }
     // No run ends here, so with `each`, the runs behind a missed one still wait for their turn.
     let waiting = leader.state.buffered.reduce(0) { $0 + Int64($1.standsFor) }
     #expect(waiting == 0 || policy == .each)
-    #expect(Int64(ran + left) + waiting == (now - hour(0)).milliseconds / 3_600_000)
+    let hours = (now - hour(0)).milliseconds / 3_600_000
+    #expect(Int64(ran + left) + waiting == hours)
+    let states = leader.machine.schedules.times[leader.state.id]
+    #expect((1...hours).allSatisfy { states.entry(at: hour($0)) != nil })
     #expect(leader.refusals.isEmpty)
   }
 }

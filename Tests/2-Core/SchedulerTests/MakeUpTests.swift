@@ -10,7 +10,7 @@ import Units
 
 /// What runs after a freeze, a restore and a pause.
 @Suite struct MakeUpTests {
-  @Test(arguments: [(Schedule.CatchUp.latest, [Int64(4)]), (.each, [1, 2, 3]), (.nothing, [])])
+  @Test(arguments: [(Schedule.CatchUp.latest, [Int64(4)]), (.each, [1, 2, 3, 4]), (.nothing, [])])
   func aFreezeIsMadeUpOnceByTheCatchUpPolicy(catchUp: Schedule.CatchUp, hours: [Int64]) throws {
     var leader = SchedulerTests.hourly { ($0.catchUp, $0.catchUpLimit) = (catchUp, 3) }
     leader.send(.freeze, FreezeRequest(scope: .schedules, filter: "job = work"))
@@ -20,11 +20,16 @@ import Units
     let ids = try leader.freezes.map(\.id)
     leader.send(.unfreeze, UnfreezeRequest(freeze: ids[0], makeUp: true))
     #expect(leader.fired.isEmpty)
-    for id in [ids[1], ids[0], ids[1]] {
+    // The limit applies to each request, and the other times stay owed.
+    leader.send(.unfreeze, UnfreezeRequest(freeze: ids[1], makeUp: true))
+    let first = UInt64(min(3, hours.count))
+    #expect(leader.fired.count == first)
+    for id in [ids[0], ids[1], ids[0]] {
       leader.send(.unfreeze, UnfreezeRequest(freeze: id, makeUp: true))
     }
     #expect(
-      try leader.firedHours == hours && leader.freezes.map(\.madeUp) == [0, UInt64(hours.count)])
+      try leader.firedHours == hours
+        && leader.freezes.map(\.madeUp) == [UInt64(hours.count) - first, first])
   }
 
   @Test func manySchedulesAreMadeUpOverSeveralEntries() throws {
@@ -117,7 +122,7 @@ import Units
   @Test func aPauseEndsAtItsTimeEvenInAnOutage() throws {
     var leader = SchedulerTests.hourly { $0.catchUp = .each }
     leader.send(.pauseSchedule, PauseScheduleRequest(schedule: "s", untilTime: hour(3)))
-    #expect(leader.machine.soonestWakeUp == hour(3))
+    #expect(leader.machine.soonestWakeUp == hour(1))
     #expect(try leader.forecast(from: hour(1), until: hour(5)).map(\.due) == [hour(3), hour(4)])
     leader.runUntilIdle(at: hour(4) + .minutes(30))
     #expect(try leader.firedHours == [3, 4] && leader.history == ["PAUSED 1-3 ×0"])

@@ -53,10 +53,11 @@ import Units
     #expect(decisions.commands.isEmpty)
     #expect(decisions.wakeUp == nil)
     // A fire command that an earlier leader proposed has no effect either.
-    let fire = FireCommand(
+    var fire = FireCommand(
       schedule: leader.state.id, number: leader.state.number, zones: .zero,
       due: time("2026-03-01T01:00:00Z"), through: time("2026-03-01T04:00:00Z"), count: 4,
       next: time("2026-03-01T05:00:00Z"))
+    fire.pieces = [TimePiece(TimeSeries(hour(1), step: .hours(1), count: 4))]
     leader.apply([Command(CommandHeader(.fire), body: fire.encoded())], at: now)
     #expect(leader.fired.isEmpty)
     let release = ReleaseRequest(rerunRunning: true).encoded()

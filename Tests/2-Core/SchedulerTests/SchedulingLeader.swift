@@ -1,5 +1,6 @@
 import Cron
 import Definitions
+import Leader
 import Messages
 import Queries
 import StateMachine
@@ -62,6 +63,12 @@ struct SchedulingLeader {
       else {
         continue
       }
+      // A later time can take over a waiting run.
+      if let index = creationKeys.firstIndex(of: change.key) {
+        creationRecords[index] = creation
+        continue
+      }
+      creationKeys.append(change.key)
       creationRecords.append(creation)
     }
   }
@@ -70,6 +77,7 @@ struct SchedulingLeader {
   var skipRecords: [StoreRecord] = []
   /// The executions that were created, in order.
   var creationRecords: [NewExecutionRecord] = []
+  private var creationKeys: [Bytes] = []
 
   /// Runs the scheduler once and applies its commands at `stamp`, or at `now`.
   @discardableResult
@@ -80,6 +88,27 @@ struct SchedulingLeader {
     }
     if !decisions.commands.isEmpty { apply(decisions.commands, at: stamp ?? now) }
     return decisions
+  }
+
+  /// Plans the next step of a backfill. None of its times may have failed, because there is no store.
+  mutating func step(of operation: OperationRecord, _ schedule: ScheduleState?, maximum: Int) throws
+    -> Command
+  {
+    guard
+      case .answer(let body) = scheduler.step(
+        of: operation, schedule, maximum: maximum, in: machine)
+    else { throw CancellationError() }
+    return Command(CommandHeader(.operationStep), body: body)
+  }
+
+  /// Starts the waiting runs on a new worker, so that no later time replaces them.
+  mutating func startRuns() {
+    send(.openSession, OpenSessionRequest(hello: Hello(name: "w", capacity: 9, anyHandler: true)))
+    let pairs = machine.readyWork(
+      for: machine.allSessions.suffix(1).map { FreeSession(session: $0.id, credits: 9) })
+    apply(
+      [Command(CommandHeader(.grant), body: GrantCommand(pairs: pairs).encoded())], at: machine.time
+    )
   }
 
   /// Runs the scheduler until it has nothing left to do at `now`.

@@ -70,14 +70,14 @@ import Units
     #expect(stopping.failedRuns.count == 100)
   }
 
-  @Test func cancelledRunFailsTheBackfillButNotTheJob() throws {
+  @Test func cancelledRunFailsTheBackfillAndIsOwed() throws {
     var node = SingleNode.backfilling()
     let id = try node.backfill(days: 2)
     node.cancel(node.machine.allSchedules[0].live[0])
     try node.advanceBackfill(id)
     let ended = try node.runBackfill(id)
     #expect(ended.state == .failed && ended.failedRuns.map(\.state) == ["CANCELLED"])
-    #expect(ended.done == 1 && health(node) == .healthy)
+    #expect(ended.done == 1 && node.shownJob("a")?.health?.reason == .timesOwed)
   }
 
   @Test func cancelledBackfillStillCountsTheRunThatItStarted() throws {
@@ -170,11 +170,15 @@ import Units
     #expect(days.sorted() == (0..<4).map(SingleNode.day))
   }
 
-  @Test func runOutsideTheBackfillEndsTheFailure() throws {
+  @Test func runOutsideTheBackfillLeavesItsTimeOwed() throws {
     var node = SingleNode.backfilling()
     let id = try node.backfill(days: 2)
     try node.runBackfill(id, failing: [0])
     node.runOnce(succeeds: true)
-    #expect(health(node) == .healthy && node.alerts == ["failing", "recovered"])
+    #expect(node.shownJob("a")?.health?.reason == .timesOwed)
+    #expect(
+      node.machine.owedTimes(of: node.machine.allSchedules[0].id).map(\.times.first) == [
+        SingleNode.day(0)
+      ])
   }
 }

@@ -34,6 +34,33 @@ import Units
     #expect(node.placeAll() == ["all@h", "one@h"])
   }
 
+  @Test func aRunThatStillWaitsServesTheNextBoot() throws {
+    var node = SingleNode()
+    _ = node.job("a") { $0.atBoot = true }
+    #expect(connect(&node, "h", boot: "1") == [])
+    node.worker(on: "h") { $0.capabilities?.bootId = "2" }
+    try node.continueReloaded()
+    #expect(connect(&node, "h", boot: "3") == ["a@h"])
+    #expect(connect(&node, "h", boot: "4") == ["a@h"])
+  }
+
+  @Test(arguments: [(1, []), (3, ["a@h"])] as [(Int64, [String])])
+  func aRestoreRepeatsNoBootFromBeforeTheLoss(bootHour: Int64, started: [String]) {
+    var node = SingleNode()
+    _ = node.job("a") { $0.atBoot = true }
+    #expect(connect(&node, "h", boot: "1") == [])
+    let backup = node.clock
+    let member = MemberRecord(node: NodeID(4), name: "n4", address: "x:4")
+    let restore = RecoverCommand(
+      .restore, from: ClusterID(high: 4, low: 5), index: LogIndex(77), term: Term(1),
+      member: member,
+      done: backup + .hours(4), note: "", holds: true)
+    node.propose(.recover, restore.encoded())
+    node.send(
+      .release, ReleaseRequest(rerunRunning: true, lossTime: backup + .hours(2)), after: .hours(4))
+    #expect(connect(&node, "h", boot: "2", at: backup + .hours(bootHour)) == started)
+  }
+
   @Test func jobThatIsEnabledAfterTheBootWaitsForTheNext() {
     var node = SingleNode()
     _ = node.job("a") { ($0.atBoot, $0.enabled) = (true, false) }

@@ -79,7 +79,8 @@ extension SingleNode {
     let schedule = Schedule(name: "s", job: "a", timing: .cron("* * * * *"), overlap: overlap)
     node.send(.createSchedule, CreateScheduleRequest(schedule: schedule))
     for _ in 0..<3 { node.fireSchedule() }
-    #expect(node.health().state == .healthy && node.sent() == [])
+    // The buffered times are owed.
+    #expect((node.health().state == .healthy) == (overlap != .bufferAll) && node.sent() == [])
     node.fireSchedule()
     try node.continueReloaded()
     #expect(node.health().reason == .runsSkipped && node.health().count == 3)

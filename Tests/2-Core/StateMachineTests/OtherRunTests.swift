@@ -143,9 +143,10 @@ import Units
       if kind == "each" { $0.catchUp = .each }
     }
     let other = try runByHand()
-    #expect(try fire(id).isEmpty && skips().isEmpty)
+    // The text of a command decides nothing.
+    #expect(try fire(id).isEmpty && skips().isEmpty == (kind != "date"))
     node.complete(other)
-    #expect(node.startAll().count == 1)
+    #expect(node.startAll().count == (kind == "date" ? 0 : 1))
   }
 
   @Test mutating func aTriggerYieldsToItsOwnValues() throws {

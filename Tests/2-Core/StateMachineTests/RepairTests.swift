@@ -42,7 +42,7 @@ import Units
     #expect(command() == "clusterctl execution get \(rerun.text)")
     #expect(codes() == [.runOverlaps] && codes(requeue: failed) == [.runInProgress])
     node.cancel(rerun)
-    #expect(command() == "clusterctl execution list --job a" && codes() == [])
+    #expect(command() == "clusterctl execution get \(rerun.text)" && codes() == [])
     _ = try node.newExecution("a")
     _ = try node.runRound()
     #expect(command() == "")

@@ -65,7 +65,7 @@ import Units
       schedule: id, number: 1, zones: node.machine.zones.hash, due: first,
       through: first + .minutes(17),
       count: 18, next: first + .minutes(18))
-    node.propose(.fire, missed.encoded(), after: .minutes(20))
+    node.propose(.fire, missed.everyMinute.encoded(), after: .minutes(20))
     for _ in 0..<10 { _ = node.fire(id) }
     try node.rewind(by: node.clock - first + .seconds(1))
     let next = NextDue(schedule: id, number: 1, decided: node.clock, next: first)

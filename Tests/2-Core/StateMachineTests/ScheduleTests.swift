@@ -149,7 +149,8 @@ import Units
       schedule: id, number: state.number, zones: node.machine.zones.hash, due: due,
       through: due + .seconds(240), count: 5,
       madeUp: expected.policy == .each ? [due, due + .seconds(60)] : [],
-      next: due + .seconds(540))
+      next: due + .seconds(540)
+    ).everyMinute
     node.propose(.fire, range.encoded())
     #expect(node.machine.counts.created == UInt64(expected.created))
     let creationRecords = node.creationRecords
@@ -172,7 +173,8 @@ import Units
     let missed = [due, due + .minutes(1), due + .minutes(2)]
     let range = FireCommand(
       schedule: id, number: state.number, zones: node.machine.zones.hash, due: due,
-      through: missed[2], count: 3, madeUp: missed, next: due + .hours(1))
+      through: missed[2], count: 3, madeUp: missed, next: due + .hours(1)
+    ).everyMinute
     node.propose(.fire, range.encoded())
     try node.continueReloaded()
     for time in missed {
@@ -194,7 +196,7 @@ import Units
         FireCommand(
           schedule: id, number: state.number, zones: node.machine.zones.hash, due: due,
           through: due + .seconds(240), count: 5, madeUp: made, next: due + .seconds(300)
-        ).encoded())
+        ).everyMinute.encoded())
       #expect(node.machine.counts.created == 0)
       #expect(node.machine.schedule(id)?.decided != due + .seconds(240))
     }

@@ -31,15 +31,15 @@ import Units
     return failed
   }
 
-  @Test mutating func newClusterKeepsTheNewestScheduledRunsAndAllOthers() throws {
+  @Test mutating func newClusterKeepsTheOwedScheduledRunAndAllOthers() throws {
     found(at: 13)
     node.runOnce(succeeds: false)
     let manual = letters
     var scheduled = failScheduledRuns(11)
     try node.continueReloaded()
     scheduled += failScheduledRuns(1)
-    #expect(manual.count == 1 && letters == manual + scheduled[2...])
-    #expect(node.records(.deadLetter).count == 11)
+    #expect(manual.count == 1 && letters == manual + scheduled[11...])
+    #expect(node.records(.deadLetter).count == 2)
 
     node.set(Retention(failed: Retention.Rule(age: .minutes(1))))
     node.tick(after: .hours(1))

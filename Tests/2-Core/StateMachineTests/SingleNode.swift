@@ -307,3 +307,12 @@ extension CommandOutcome {
     return false
   }
 }
+
+extension FireCommand {
+  /// The command for a schedule that is due every minute, with the series that a range needs.
+  var everyMinute: FireCommand {
+    var command = self
+    command.pieces = [TimePiece(TimeSeries(due, step: .minutes(1), count: Int(count)))]
+    return command
+  }
+}

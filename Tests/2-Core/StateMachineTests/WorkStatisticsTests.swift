@@ -87,7 +87,7 @@ import Units
       let command = FireCommand(
         schedule: id, number: number, zones: node.machine.zones.hash, due: due,
         through: due + .minutes(count - 1), count: UInt64(count), next: due + .minutes(count))
-      node.propose(.fire, command.encoded(), after: due + late - node.clock)
+      node.propose(.fire, command.everyMinute.encoded(), after: due + late - node.clock)
       note()
     }
     #expect(node.machine.workStatistics().nextDue == due)

@@ -13,7 +13,7 @@ import Units
   {
     var input = UpgradeInput(origin: "cluster c", machineVersion: 12)
     input.jobs = Dictionary(uniqueKeysWithValues: jobs.map { ($0.name, $0) })
-    input.settings = Settings(idempotencyKeys: 64_000_000, scheduledDeadLetters: 10)
+    input.settings = Settings(idempotencyKeys: 64_000_000)
     change(&input)
     return input
   }
@@ -149,9 +149,16 @@ import Units
       ({ $0.workers = [Worker(name: "w", softwareVersion: "0.6.0")] }, [], false),
       ({ $0.modules = [disabled] }, ["UNREAD_MODULES"], true),
       ({ $0.jobs["a"] = Self.task() }, ["DJANGO_OPTIONS", "DROPPED_RESULTS", "OPERATORS"], true),
+      ({ $0.schedules["a"] = [Schedule(name: "s", zone: "Asia/Tokyo")] }, ["DUE_OFFSET"], false),
       ({ $0.hasSSHHosts = true }, ["SSH_HOSTS"], false),
       ({ $0.settings.idempotencyKeys = 8_000_000 }, ["IDEMPOTENCY_KEYS"], false),
-      ({ $0.settings.scheduledDeadLetters = 1_000_000 }, ["SCHEDULED_DEAD_LETTERS"], false),
+      (
+        {
+          $0.schedules["a"] = [
+            Schedule(name: "s", catchUp: .each), Schedule(name: "t", catchUp: .latest),
+          ]
+        }, ["CATCH_UP_EACH"], false
+      ),
       (
         { $0.jobs["a"] = idle },
         ["FIELDS_WITHOUT_EFFECT", "STARTS_ONCE", "BACKGROUND_PROCESSES", "OPERATORS"],

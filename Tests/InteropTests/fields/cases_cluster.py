@@ -145,9 +145,6 @@ SETTINGS = {
     "log_bytes_per_attempt": Acts(2048, then=changing(lambda w: w.lease and w.take())),
     "flow_depth": Tested("StateMachineTests/FlowTests.swift:badFlowsAreRefusedWhole"),
     "flow_width": Tested("StateMachineTests/FlowTests.swift:badFlowsAreRefusedWhole"),
-    "scheduled_dead_letters": Tested(
-        "StateMachineTests/ScheduledDeadLetterTests.swift:upgradedClusterDiscardsNothingUntilItOptsIn"
-    ),
     "chain_depth": Tested("StateMachineTests/RareFieldTests.swift:chainEndsAtItsDepth"),
     "chain_budget": Acts(1, then=trying("CompleteExecution", follow_up)),
     "sessions": Acts(1, then=trying("OpenSession", lambda w: {"hello": w.hello()})),

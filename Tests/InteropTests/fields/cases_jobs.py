@@ -485,6 +485,7 @@ method(
 )
 PAST = {"start_time": "2010-01-01T00:00:00Z", "end_time": "2017-01-01T00:00:00Z"}
 BACKFILL = "SchedulerTests/BackfillTests.swift:"
+TIMES = "SimulatorTests/OwedTimeTests.swift:"
 SPACING = Tested(BACKFILL + "rateSpacesTheExecutionsAndADeletedScheduleEndsIt")
 method(
     "BackfillSchedule",
@@ -503,6 +504,8 @@ method(
         "stop_on_failure": Tested(
             "StateMachineTests/BackfillReportTests.swift:firstFailureStopsTheBackfillOnRequest"
         ),
+        "again": Tested(TIMES + "aBackfillRunsWhatIsNotDone"),
+        "owed_only": Tested(TIMES + "theTimesOfAPauseAreOwedUntilTheyAreRun"),
         "rate.permits": SPACING,
         "rate.period": SPACING,
         **EVEN_RATE,
@@ -528,6 +531,21 @@ method(
     skipped,
     pages("ListSkips", "reason = MISSED", schedule=lambda w: w.schedule) | {"schedule": Acts()},
     reads=True,
+)
+LISTED = Tested("ServicesTests/ScheduledTimeListTests.swift:requestSelectsAndPagesTheRows")
+method(
+    "ListScheduledTimes",
+    skipped,
+    dict.fromkeys("page_size page_token range.start_time range.end_time owed_only".split(), LISTED)
+    | values("states", LISTED, "OPEN DONE FAILED MISSED SKIPPED DISMISSED")
+    | {"schedule": Acts(), "month": Acts("2027-03")},
+    reads=True,
+)
+DISMISSED = Tested(TIMES + "aDismissalCoversOnlyItsRange")
+method(
+    "DismissScheduledTimes",
+    lambda w: named(w) | {"range": dict(PAST)},
+    dict.fromkeys(["schedule", "range.start_time", "range.end_time", "validate_only"], DISMISSED),
 )
 
 

@@ -48,6 +48,7 @@ DELETED = {
     "interruption_uses_retry": "`onLost: fail`",
     "exact_integers": "`Number",
     "retry_scope": "`retries`",
+    "scheduled_dead_letters": "`catchUp: each`",
 }
 
 

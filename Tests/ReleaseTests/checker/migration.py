@@ -33,6 +33,8 @@ STEP_KEYS: dict[str, dict[str, dict[str, Record]]] = {
     },
     "flows": {"nightly": {"backup": SPREAD}},
 }
+# The jobs whose command mentions CARILLON_DUE.
+DATED = {"editions": ["daily"]}
 JOB_SWITCHES = "stop_on_error", "may_move", "ssh_hosts", "include_parts", "await_work"
 STEP_SWITCHES = (
     "stop_on_error",
@@ -98,7 +100,15 @@ def migrate(tables: dict[str, list[Record]], archive: str) -> None:
             "create_time": After(versions[0]["create_time"]),
         }
         versions.insert(0, added | {"cause": "UPGRADED", "schedules_recorded": True})
-    # The earlier default of this limit rises to today's.
+    schedules = tables.get("schedules", [])
+    with_each = {one["job"] for one in schedules if one["catch_up"] == "EACH"}
+    for schedule in schedules:
+        job = schedule["job"]
+        is_dated = job in with_each or without_copy(job) in DATED.get(archive, ())
+        if (is_dated or schedule["overlap"] == "BUFFER_ALL") and schedule["catch_up"] == "LATEST":
+            schedule["catch_up"] = "EACH"
     for settings in tables.get("settings", []):
+        settings["scheduled_dead_letters"] = None
+        # The earlier default of this limit rises to today's.
         if settings["idempotency_keys"] == 8_000_000:
             settings["idempotency_keys"] = 64_000_000

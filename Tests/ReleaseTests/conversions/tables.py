@@ -91,6 +91,11 @@ def migrate(tables: Tables) -> None:
         job.pop("edition", None)
     if (settings := tables["settings"]["settings"])["idempotency_keys"] == 8_000_000:
         settings["idempotency_keys"] = 64_000_000
+    settings.pop("scheduled_dead_letters", None)
+    if skipped := tables.get("event types", {}).get("schedule.skipped"):
+        schema = json.loads(skipped["schema"])
+        schema["properties"]["replaced_by"] = schema["properties"]["due"]
+        skipped["schema"] = json.dumps(schema, separators=(",", ":"))
 
 
 def text_of(time: float) -> str:

@@ -569,6 +569,8 @@ OPERATIONS: list[Case] = [
     ("ScheduleService.SkipDueTimes", "", {"schedule": "many-~", "due_times": [NEVER]}),
     ("ScheduleService.SkipDueTimes", "", {"schedule": "many-~", "count": 1, "undo": True}),
     ("ScheduleService.SkipDueTimes", "FIELD_INVALID", {"schedule": "many-~"}),
+    ("ScheduleService.DismissScheduledTimes", " / UNIMPLEMENTED", {
+        "schedule": "many-~", "range": {"end_time": NEVER}}),
     ("ScheduleService.SkipDueTimes", "NOT_FOUND", {"schedule": "none-~", "count": 1}),
     ("ScheduleService.BackfillSchedule", "", {"schedule": "many-~", "range": DAYS, "overlap": "ALLOW"}),
     ("ScheduleService.BackfillSchedule", "FIELD_INVALID", {"schedule": "many-~"}),

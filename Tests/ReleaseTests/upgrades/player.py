@@ -34,6 +34,7 @@ MALFORMED = b"\x0a\xff"
 NEW_METHODS = {
     "AccessService.Enrol",
     "AccessService.ReplaceAuthority",
+    "ScheduleService.DismissScheduledTimes",
     "MaintenanceService.CreateBackup",
 }
 

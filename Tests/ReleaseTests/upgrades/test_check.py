@@ -110,7 +110,7 @@ class Check(unittest.TestCase):
     @classmethod
     def fill(cls) -> None:
         ctl = cls.cluster.ctl
-        ctl("settings", "set", "idempotency_keys=8000000", "scheduled_dead_letters=1000000")
+        ctl("settings", "set", "idempotency_keys=8000000")
         ctl("host", "add", "far", "--with", f"host={HOST}", "--workers", "nobody", "--no-wait")
         jobs = [{"name": name, **job} for name, job in FILES.items()]
         ctl("job", "apply", "-f", "-", "--owner", "git", stdin=json.dumps({"jobs": jobs}))
@@ -200,12 +200,10 @@ class Check(unittest.TestCase):
         codes = [finding["code"] for finding in self.backup["cluster"]]
         defaults = ["STARTS_ONCE", "BACKGROUND_PROCESSES", "DROPPED_RESULTS", "OVERLAP"]
         defaults += ["FOLDED_COMMANDS", "OPERATORS"]
-        self.assertEqual(
-            codes, ["SSH_HOSTS", "IDEMPOTENCY_KEYS", "SCHEDULED_DEAD_LETTERS", *defaults]
-        )
+        self.assertEqual(codes, ["SSH_HOSTS", "IDEMPOTENCY_KEYS", *defaults])
         [settings] = self.cluster.objects("settings")
-        values = int(settings["idempotencyKeys"]), int(settings["scheduledDeadLetters"])
-        self.assertEqual(values, (64_000_000, 1_000_000))
+        self.assertEqual(int(settings["idempotencyKeys"]), 64_000_000)
+        self.assertNotIn("scheduledDeadLetters", settings)
 
     def test_the_jobs_that_warn_afterwards_are_those_with_announced_changes(self) -> None:
         announced = [

@@ -16,7 +16,7 @@ export type Target_Mode = "MODE_UNSPECIFIED" | "ONE" | "COUNT" | "ALL";
 export type Isolation_Mode = "MODE_UNSPECIFIED" | "HOST" | "SANDBOX";
 export type NotifyPolicy_Kind = "KIND_UNSPECIFIED" | "FAILED" | "RECOVERED" | "RAN_TOO_LONG" | "DID_NOT_START" | "NO_SUCCESS" | "APPROVAL_WANTED" | "OUTPUT" | "WORKER_LOST" | "CLUSTER" | "SUMMARY";
 export type JobHealth_State = "STATE_UNSPECIFIED" | "HEALTHY" | "FAILING" | "OVERDUE" | "STUCK" | "STALE";
-export type JobHealth_Reason = "REASON_UNSPECIFIED" | "LAST_RUN_FAILED" | "RUNNING_TOO_LONG" | "RUNS_SKIPPED" | "WORKER_LOST" | "NO_WORKER" | "WAITING_TOO_LONG" | "PAUSED" | "NO_RECENT_SUCCESS" | "STOP_FAILED" | "SUCCESS_MISSING" | "STOPPED" | "PAUSE_IMPOSED" | "HOST_LEFT_OUT" | "WORK_SKIPPED" | "RUNS_TWICE";
+export type JobHealth_Reason = "REASON_UNSPECIFIED" | "LAST_RUN_FAILED" | "RUNNING_TOO_LONG" | "RUNS_SKIPPED" | "WORKER_LOST" | "NO_WORKER" | "WAITING_TOO_LONG" | "PAUSED" | "NO_RECENT_SUCCESS" | "STOP_FAILED" | "SUCCESS_MISSING" | "STOPPED" | "PAUSE_IMPOSED" | "HOST_LEFT_OUT" | "WORK_SKIPPED" | "RUNS_TWICE" | "TIMES_OWED";
 export type LogPolicy_Overflow = "OVERFLOW_UNSPECIFIED" | "TRUNCATE" | "FAIL";
 export type Machine_Kind = "KIND_UNSPECIFIED" | "NODE" | "WORKER" | "POOL";
 export type Operation_Kind = "KIND_UNSPECIFIED" | "REQUEUE" | "DISCARD" | "CANCEL" | "PURGE" | "REPRIORITIZE" | "BACKFILL" | "REPLAY";
@@ -26,6 +26,7 @@ export type Schedule_CatchUp = "CATCH_UP_UNSPECIFIED" | "LATEST" | "EACH" | "NOT
 export type Interval_Unit = "UNIT_UNSPECIFIED" | "SECOND" | "MINUTE" | "HOUR" | "DAY" | "WEEK" | "MONTH" | "YEAR";
 export type ForecastResponse_Outlook = "OUTLOOK_UNSPECIFIED" | "EXPECTED" | "EXCLUDED" | "SUSPENDED";
 export type Skip_Reason = "REASON_UNSPECIFIED" | "OVERLAP" | "BUFFER_FULL" | "PAUSED" | "MISSED" | "FROZEN" | "EXCLUDED" | "ASKED" | "DISABLED" | "HELD" | "QUEUE_FULL" | "ALREADY_RAN";
+export type ScheduledTimes_State = "STATE_UNSPECIFIED" | "OPEN" | "DONE" | "FAILED" | "MISSED" | "SKIPPED" | "DISMISSED";
 export type Execution_State = "STATE_UNSPECIFIED" | "PENDING" | "RUNNING" | "COMPLETED" | "FAILED" | "TIMEOUT" | "CANCELLED" | "DELAYED" | "BLOCKED" | "EXPIRED";
 export type Execution_ChildPolicy = "CHILD_POLICY_UNSPECIFIED" | "FAIL_PARENT" | "CONTINUE" | "IGNORE";
 export type Execution_Origin = "ORIGIN_UNSPECIFIED" | "CALL" | "MANUAL" | "SCHEDULE" | "EVENT" | "PARENT" | "REQUEUE" | "BACKFILL" | "HANDLER" | "BOOT";
@@ -298,8 +299,8 @@ export interface DeleteTeamRequest { team: string; expectedVersion: number; vali
 export interface DeleteTeamRequestInput { team?: string; expectedVersion?: number; validateOnly?: boolean; }
 export interface RecordSyncRequest { team: string; sync?: Team_Sync; }
 export interface RecordSyncRequestInput { team?: string; sync?: Team_SyncInput; }
-export interface Operation { id: string; kind: Operation_Kind; state: Operation_State; total: number; done: number; failed: number; skipped: number; description: string; error?: ItemError; itemErrors: ItemError[]; version: number; createTime?: Date; updateTime?: Date; creator: string; endTime?: Date; estimate?: number; selection?: Selection; subject: string; counting: boolean; cancelledBy: string; range?: TimeRange; priority: number; warnings: string[]; liveRuns: number; failedRuns: Operation_FailedRun[]; remainingRange?: TimeRange; }
-export interface OperationInput { id?: string; kind?: Choice<Operation_Kind>; state?: Choice<Operation_State>; total?: number; done?: number; failed?: number; skipped?: number; description?: string; error?: ItemErrorInput; itemErrors?: ReadonlyArray<ItemErrorInput>; version?: number; createTime?: Date | string; updateTime?: Date | string; creator?: string; endTime?: Date | string; estimate?: Duration; selection?: SelectionInput; subject?: string; counting?: boolean; cancelledBy?: string; range?: TimeRangeInput; priority?: number; warnings?: ReadonlyArray<string>; liveRuns?: number; failedRuns?: ReadonlyArray<Operation_FailedRunInput>; remainingRange?: TimeRangeInput; }
+export interface Operation { id: string; kind: Operation_Kind; state: Operation_State; total: number; done: number; failed: number; skipped: number; description: string; error?: ItemError; itemErrors: ItemError[]; version: number; createTime?: Date; updateTime?: Date; creator: string; endTime?: Date; estimate?: number; selection?: Selection; subject: string; counting: boolean; cancelledBy: string; range?: TimeRange; priority: number; warnings: string[]; liveRuns: number; failedRuns: Operation_FailedRun[]; remainingRange?: TimeRange; again: boolean; owedOnly: boolean; }
+export interface OperationInput { id?: string; kind?: Choice<Operation_Kind>; state?: Choice<Operation_State>; total?: number; done?: number; failed?: number; skipped?: number; description?: string; error?: ItemErrorInput; itemErrors?: ReadonlyArray<ItemErrorInput>; version?: number; createTime?: Date | string; updateTime?: Date | string; creator?: string; endTime?: Date | string; estimate?: Duration; selection?: SelectionInput; subject?: string; counting?: boolean; cancelledBy?: string; range?: TimeRangeInput; priority?: number; warnings?: ReadonlyArray<string>; liveRuns?: number; failedRuns?: ReadonlyArray<Operation_FailedRunInput>; remainingRange?: TimeRangeInput; again?: boolean; owedOnly?: boolean; }
 export interface Operation_FailedRun { dueTime?: Date; execution: string; state: string; completedAs: string; }
 export interface Operation_FailedRunInput { dueTime?: Date | string; execution?: string; state?: string; completedAs?: string; }
 export interface GetOperationRequest { operation: string; }
@@ -312,7 +313,7 @@ export interface CancelOperationRequest { operation: string; }
 export interface CancelOperationRequestInput { operation?: string; }
 export interface WaitOperationRequest { operation: string; }
 export interface WaitOperationRequestInput { operation?: string; }
-export interface Schedule { name: string; id: string; version: number; job: string; cron?: string; interval?: Interval; atTime?: Date; zone: string; enabled?: boolean; overlap: Schedule_Overlap; catchUp: Schedule_CatchUp; payload?: any; contentType: string; description: string; createTime?: Date; updateTime?: Date; labels: Record<string, string>; creator: string; startTime?: Date; endTime?: Date; maxRuns: number; exclusions: ExclusionWindow[]; calendars: string[]; jitter?: number; spread?: number; bufferLimit: number; catchUpWindow?: number; catchUpLimit: number; lateness?: number; pauseOnFailure: boolean; queue: string; priority: number; pause?: Pause; nextRunTime?: Date; lastRunTime?: Date; lastExecution: string; runs: number; skips: number; missed: number; buffered: number; skippedTimes: Date[]; skipNext: number; toBeComputed: boolean; warnings: string[]; liveExecutions: number; nextRunSkipped: boolean; authors: string[]; }
+export interface Schedule { name: string; id: string; version: number; job: string; cron?: string; interval?: Interval; atTime?: Date; zone: string; enabled?: boolean; overlap: Schedule_Overlap; catchUp: Schedule_CatchUp; payload?: any; contentType: string; description: string; createTime?: Date; updateTime?: Date; labels: Record<string, string>; creator: string; startTime?: Date; endTime?: Date; maxRuns: number; exclusions: ExclusionWindow[]; calendars: string[]; jitter?: number; spread?: number; bufferLimit: number; catchUpWindow?: number; catchUpLimit: number; lateness?: number; pauseOnFailure: boolean; queue: string; priority: number; pause?: Pause; nextRunTime?: Date; lastRunTime?: Date; lastExecution: string; runs: number; skips: number; missed: number; buffered: number; skippedTimes: Date[]; skipNext: number; toBeComputed: boolean; warnings: string[]; liveExecutions: number; nextRunSkipped: boolean; authors: string[]; owedTimes: number; catchUpByUpgrade: boolean; }
 export interface ScheduleInput {
   /** The name of the schedule, which is unique within its job. A schedule that is created without a name is named `default` or, if that name is taken, `schedule-2`, `schedule-3` and so on. */ name?: string;
   /** The job that the schedule runs. Required. */ job?: string;
@@ -322,7 +323,7 @@ export interface ScheduleInput {
   /** The IANA time zone, such as `Europe/Berlin`. The default is UTC. */ zone?: string;
   /**  */ enabled?: boolean;
   /** What happens at a scheduled time while an earlier run of the schedule, or another run of the job with the same payload, is in progress. The default is SKIP. */ overlap?: Choice<Schedule_Overlap>;
-  /** Which missed runs are started late. The default is LATEST. */ catchUp?: Choice<Schedule_CatchUp>;
+  /** Which missed or failed times are owed. The default is LATEST. */ catchUp?: Choice<Schedule_CatchUp>;
   /** The input of each execution. */ payload?: unknown;
   /** The media type of `payload`. The default is `application/json`. */ contentType?: string;
   /** A description of the schedule. */ description?: string;
@@ -334,9 +335,9 @@ export interface ScheduleInput {
   /** The names of at most 8 calendars. Runs that are scheduled on their days or inside their windows are skipped. */ calendars?: ReadonlyArray<string>;
   /** The maximum random delay of each execution, at most 24 hours. A new delay is drawn for each run. */ jitter?: Duration;
   /** Shifts every scheduled time by the same offset, which is less than this duration (at most 24 hours). The offset is derived from the schedule's ID, so it never changes. */ spread?: Duration;
-  /** The maximum number of buffered runs with the overlap policy BUFFER_ALL. The default is 1,000. */ bufferLimit?: number;
-  /** Missed runs that are older than this are never started. The default is the cluster's setting, initially 24 hours. */ catchUpWindow?: Duration;
-  /** The maximum number of missed runs that the catch-up policy EACH starts, at most 200. The default is 100. */ catchUpLimit?: number;
+  /** The maximum number of times that wait for their turn with the catch-up policy EACH. Further times are owed, but need a backfill. The default is 1,000. */ bufferLimit?: number;
+  /** After an outage of the cluster, only a backfill starts the times that are older than this. The default is the cluster's setting, initially 24 hours. */ catchUpWindow?: Duration;
+  /** The maximum number of runs that the catch-up policy EACH starts after an outage or a freeze, at most 200. The default is 100. */ catchUpLimit?: number;
   /** How late the cluster may process a scheduled run before the run counts as missed. The default is the cluster's setting, initially 60 seconds. */ lateness?: Duration;
   /** If true, the schedule is paused when a run ends as FAILED, TIMEOUT or EXPIRED. A failed run of a backfill stops the backfill instead. */ pauseOnFailure?: boolean;
   /** The queue for the schedule's executions. The default is the job's queue. */ queue?: string;
@@ -367,8 +368,8 @@ export interface ResumeScheduleRequest { schedule: string; }
 export interface ResumeScheduleRequestInput { schedule?: string; }
 export interface TriggerScheduleRequest { schedule: string; overlap: Schedule_Overlap; payload?: any; contentType: string; }
 export interface TriggerScheduleRequestInput { schedule?: string; overlap?: Choice<Schedule_Overlap>; payload?: unknown; contentType?: string; }
-export interface TriggerScheduleResponse { execution: string; skipped: boolean; reason: string; }
-export interface TriggerScheduleResponseInput { execution?: string; skipped?: boolean; reason?: string; }
+export interface TriggerScheduleResponse { execution: string; skipped: boolean; reason: string; dueTime?: Date; }
+export interface TriggerScheduleResponseInput { execution?: string; skipped?: boolean; reason?: string; dueTime?: Date | string; }
 export interface SkipDueTimesRequest { schedule: string; count: number; dueTimes: Date[]; undo: boolean; }
 export interface SkipDueTimesRequestInput { schedule?: string; count?: number; dueTimes?: ReadonlyArray<Date | string>; undo?: boolean; }
 export interface ForecastRequest { range?: TimeRange; filter: string; pageSize: number; pageToken: string; }
@@ -377,8 +378,8 @@ export interface ForecastResponse { items: ForecastResponse_Item[]; nextPageToke
 export interface ForecastResponseInput { items?: ReadonlyArray<ForecastResponse_ItemInput>; nextPageToken?: string; }
 export interface ForecastResponse_Item { schedule: string; job: string; dueTime?: Date; usualDuration?: number; note: string; skipped: boolean; zone: string; outlook: ForecastResponse_Outlook; }
 export interface ForecastResponse_ItemInput { schedule?: string; job?: string; dueTime?: Date | string; usualDuration?: Duration; note?: string; skipped?: boolean; zone?: string; outlook?: Choice<ForecastResponse_Outlook>; }
-export interface BackfillScheduleRequest { schedule: string; range?: TimeRange; overlap: Schedule_Overlap; rate?: RateLimit; validateOnly: boolean; skip: string; stopOnFailure: boolean; }
-export interface BackfillScheduleRequestInput { schedule?: string; range?: TimeRangeInput; overlap?: Choice<Schedule_Overlap>; rate?: RateLimitInput | `${number}/${string}`; validateOnly?: boolean; skip?: string; stopOnFailure?: boolean; }
+export interface BackfillScheduleRequest { schedule: string; range?: TimeRange; overlap: Schedule_Overlap; rate?: RateLimit; validateOnly: boolean; skip: string; stopOnFailure: boolean; again: boolean; owedOnly: boolean; }
+export interface BackfillScheduleRequestInput { schedule?: string; range?: TimeRangeInput; overlap?: Choice<Schedule_Overlap>; rate?: RateLimitInput | `${number}/${string}`; validateOnly?: boolean; skip?: string; stopOnFailure?: boolean; again?: boolean; owedOnly?: boolean; }
 export interface PreviewScheduleRequest { schedule: string; definition?: Schedule; afterTime?: Date; count: number; }
 export interface PreviewScheduleRequestInput { schedule?: string; definition?: ScheduleInput; afterTime?: Date | string; count?: number; }
 export interface PreviewScheduleResponse { items: PreviewScheduleResponse_Item[]; words: string; ends: boolean; warnings: string[]; }
@@ -391,6 +392,18 @@ export interface ListSkipsRequest { pageSize: number; pageToken: string; filter:
 export interface ListSkipsRequestInput { pageSize?: number; pageToken?: string; filter?: string; orderBy?: string; schedule?: string; }
 export interface ListSkipsResponse { skips: Skip[]; nextPageToken: string; }
 export interface ListSkipsResponseInput { skips?: ReadonlyArray<SkipInput>; nextPageToken?: string; }
+export interface ScheduledTimes { firstTime?: Date; lastTime?: Date; count: number; state: ScheduledTimes_State; reason: string; execution: string; owed: boolean; queued: boolean; localFirst: string; localLast: string; }
+export interface ScheduledTimesInput { firstTime?: Date | string; lastTime?: Date | string; count?: number; state?: Choice<ScheduledTimes_State>; reason?: string; execution?: string; owed?: boolean; queued?: boolean; localFirst?: string; localLast?: string; }
+export interface ListScheduledTimesRequest { pageSize: number; pageToken: string; schedule: string; range?: TimeRange; states: ScheduledTimes_State[]; owedOnly: boolean; month: string; }
+export interface ListScheduledTimesRequestInput { pageSize?: number; pageToken?: string; schedule?: string; range?: TimeRangeInput; states?: ReadonlyArray<Choice<ScheduledTimes_State>>; owedOnly?: boolean; month?: string; }
+export interface ListScheduledTimesResponse { times: ScheduledTimes[]; nextPageToken: string; days: ListScheduledTimesResponse_Day[]; unknown: TimeRange[]; }
+export interface ListScheduledTimesResponseInput { times?: ReadonlyArray<ScheduledTimesInput>; nextPageToken?: string; days?: ReadonlyArray<ListScheduledTimesResponse_DayInput>; unknown?: ReadonlyArray<TimeRangeInput>; }
+export interface ListScheduledTimesResponse_Day { date: string; range?: TimeRange; state: ScheduledTimes_State; count: number; owed: number; }
+export interface ListScheduledTimesResponse_DayInput { date?: string; range?: TimeRangeInput; state?: Choice<ScheduledTimes_State>; count?: number; owed?: number; }
+export interface DismissScheduledTimesRequest { schedule: string; range?: TimeRange; validateOnly: boolean; }
+export interface DismissScheduledTimesRequestInput { schedule?: string; range?: TimeRangeInput; validateOnly?: boolean; }
+export interface DismissScheduledTimesResponse { count: number; }
+export interface DismissScheduledTimesResponseInput { count?: number; }
 export interface Calendar { name: string; id: string; version: number; description: string; zone: string; days: string[]; windows: ExclusionWindow[]; createTime?: Date; updateTime?: Date; labels: Record<string, string>; creator: string; schedules: string[]; }
 export interface CalendarInput { name?: string; id?: string; version?: number; description?: string; zone?: string; days?: ReadonlyArray<string>; windows?: ReadonlyArray<ExclusionWindowInput>; createTime?: Date | string; updateTime?: Date | string; labels?: Record<string, string>; creator?: string; schedules?: ReadonlyArray<string>; }
 export interface CreateCalendarRequest { calendar?: Calendar; validateOnly: boolean; }
@@ -415,8 +428,8 @@ export interface Waiting { reason: Waiting_Reason; detail: string; on: string[];
 export interface WaitingInput { reason?: Choice<Waiting_Reason>; detail?: string; on?: ReadonlyArray<string>; behind?: number; untilTime?: Date | string; subject?: Choice<Waiting_Subject>; }
 export interface Attempt { number: number; worker: string; session: string; token: string; startTime?: Date; endTime?: Date; duration?: number; outcome: Attempt_Outcome; error: string; exitCode?: number; signal: number; logEnd: number; retryDelay?: number; handlerVersion: string; peakMemoryBytes: number; cpuTime?: number; unenforced: string[]; reason: string; handlerDuration?: number; logBytes: number; logDroppedBytes: number; host: string; }
 export interface AttemptInput { number?: number; worker?: string; session?: string; token?: string; startTime?: Date | string; endTime?: Date | string; duration?: Duration; outcome?: Attempt_Outcome; error?: string; exitCode?: number; signal?: number; logEnd?: number; retryDelay?: Duration; handlerVersion?: string; peakMemoryBytes?: number; cpuTime?: Duration; unenforced?: ReadonlyArray<string>; reason?: string; handlerDuration?: Duration; logBytes?: number; logDroppedBytes?: number; host?: string; }
-export interface DueTime { schedule: string; dueTime?: Date; jitteredTime?: Date; fireTime?: Date; grantTime?: Date; standsFor: number; backfill: string; }
-export interface DueTimeInput { schedule?: string; dueTime?: Date | string; jitteredTime?: Date | string; fireTime?: Date | string; grantTime?: Date | string; standsFor?: number; backfill?: string; }
+export interface DueTime { schedule: string; dueTime?: Date; jitteredTime?: Date; fireTime?: Date; grantTime?: Date; standsFor: number; backfill: string; utcOffset?: number; }
+export interface DueTimeInput { schedule?: string; dueTime?: Date | string; jitteredTime?: Date | string; fireTime?: Date | string; grantTime?: Date | string; standsFor?: number; backfill?: string; utcOffset?: Duration; }
 export interface ExecutionProgress { percent: number; message: string; }
 export interface ExecutionProgressInput { percent?: number; message?: string; }
 export interface ApprovalState { decision: ApprovalState_Decision; by: string; note: string; time?: Date; expireTime?: Date; role: Access_Role; notSelf: boolean; requesters: string[]; revision: number; approvers: string[]; notEditor: boolean; editors: string[]; }
@@ -1081,8 +1094,8 @@ export interface ApplyJobsResponse { items: ApplyJobsResponse_Item[]; }
 export interface ApplyJobsResponseInput { items?: ReadonlyArray<ApplyJobsResponse_ItemInput>; }
 export interface ApplyJobsResponse_Item { job: string; change: ApplyJobsResponse_Item_Change; changedFields: string[]; before?: Job; after?: Job; }
 export interface ApplyJobsResponse_ItemInput { job?: string; change?: Choice<ApplyJobsResponse_Item_Change>; changedFields?: ReadonlyArray<string>; before?: JobInput; after?: JobInput; }
-export interface Settings { version: number; updateTime?: Date; author: string; payloadBytes: number; resultBytes: number; eventBytes: number; idempotencyKeys: number; idempotencyAge?: number; queueDepth: number; logBytesPerAttempt: number; flowDepth: number; flowWidth: number; chainDepth: number; chainBudget: number; sessions: number; schedules: number; consumers: number; sessionTtl?: number; killGrace?: number; lateness?: number; catchUpWindow?: number; retention?: Retention; eventRetention?: Retention_Rule; jobs: number; auditAge?: number; redactionRules: string[]; eventsMustBeDeclared: boolean; warnings: string[]; noDefaultMasking: boolean; confineRoles: boolean; scheduledDeadLetters: number; logBucket?: LogBucket; backups?: BackupSettings; }
-export interface SettingsInput { version?: number; updateTime?: Date | string; author?: string; payloadBytes?: Size; resultBytes?: Size; eventBytes?: Size; idempotencyKeys?: number; idempotencyAge?: Duration; queueDepth?: number; logBytesPerAttempt?: Size; flowDepth?: number; flowWidth?: number; chainDepth?: number; chainBudget?: number; sessions?: number; schedules?: number; consumers?: number; sessionTtl?: Duration; killGrace?: Duration; lateness?: Duration; catchUpWindow?: Duration; retention?: RetentionInput; eventRetention?: Retention_RuleInput; jobs?: number; auditAge?: Duration; redactionRules?: ReadonlyArray<string>; eventsMustBeDeclared?: boolean; warnings?: ReadonlyArray<string>; noDefaultMasking?: boolean; confineRoles?: boolean; scheduledDeadLetters?: number; logBucket?: LogBucketInput; backups?: BackupSettingsInput; }
+export interface Settings { version: number; updateTime?: Date; author: string; payloadBytes: number; resultBytes: number; eventBytes: number; idempotencyKeys: number; idempotencyAge?: number; queueDepth: number; logBytesPerAttempt: number; flowDepth: number; flowWidth: number; chainDepth: number; chainBudget: number; sessions: number; schedules: number; consumers: number; sessionTtl?: number; killGrace?: number; lateness?: number; catchUpWindow?: number; retention?: Retention; eventRetention?: Retention_Rule; jobs: number; auditAge?: number; redactionRules: string[]; eventsMustBeDeclared: boolean; warnings: string[]; noDefaultMasking: boolean; confineRoles: boolean; logBucket?: LogBucket; backups?: BackupSettings; }
+export interface SettingsInput { version?: number; updateTime?: Date | string; author?: string; payloadBytes?: Size; resultBytes?: Size; eventBytes?: Size; idempotencyKeys?: number; idempotencyAge?: Duration; queueDepth?: number; logBytesPerAttempt?: Size; flowDepth?: number; flowWidth?: number; chainDepth?: number; chainBudget?: number; sessions?: number; schedules?: number; consumers?: number; sessionTtl?: Duration; killGrace?: Duration; lateness?: Duration; catchUpWindow?: Duration; retention?: RetentionInput; eventRetention?: Retention_RuleInput; jobs?: number; auditAge?: Duration; redactionRules?: ReadonlyArray<string>; eventsMustBeDeclared?: boolean; warnings?: ReadonlyArray<string>; noDefaultMasking?: boolean; confineRoles?: boolean; logBucket?: LogBucketInput; backups?: BackupSettingsInput; }
 export interface BackupSettings { destination: string; region: string; secret: string; keep: number; recoveryPublicKey: string; }
 export interface BackupSettingsInput { destination?: string; region?: string; secret?: string; keep?: number; recoveryPublicKey?: string; }
 export interface LogBucket { url: string; region: string; secret: string; moveAfter?: number; deleteInherited: boolean; }
@@ -1339,6 +1352,8 @@ export interface Methods {
   BackfillSchedule: [BackfillScheduleRequestInput, Operation];
   PreviewSchedule: [PreviewScheduleRequestInput, PreviewScheduleResponse];
   ListSkips: [ListSkipsRequestInput, ListSkipsResponse];
+  ListScheduledTimes: [ListScheduledTimesRequestInput, ListScheduledTimesResponse];
+  DismissScheduledTimes: [DismissScheduledTimesRequestInput, DismissScheduledTimesResponse];
   CreateCalendar: [CreateCalendarRequestInput, Calendar];
   GetCalendar: [GetCalendarRequestInput, Calendar];
   ListCalendars: [ListCalendarsRequestInput, ListCalendarsResponse];

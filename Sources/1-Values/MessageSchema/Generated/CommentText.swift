@@ -210,7 +210,9 @@ extension Comments {
     carillon.v1.AuditEvent.time When the audit event was recorded.
     carillon.v1.AuditEvent.truncated Whether some values were too large to record, and are shortened or missing in `changes`.
     carillon.v1.AwaitExecutionRequest.execution The ID of the execution.
+    carillon.v1.BackfillScheduleRequest.again If true, every time in the range runs from the beginning, even if it is done, dismissed or skipped on request, or if its state is no longer known.
     carillon.v1.BackfillScheduleRequest.overlap What happens while an execution of the schedule is live. BUFFER_ALL, the default, starts the runs one after the other. ALLOW starts them without waiting, and SKIP skips them.
+    carillon.v1.BackfillScheduleRequest.owed_only If true, only the times that the schedule owes are run, and `range` is optional.
     carillon.v1.BackfillScheduleRequest.range The past period whose scheduled times are run. Without an end, it lasts until now.
     carillon.v1.BackfillScheduleRequest.rate Limits the backfill to `permits` runs in each `period`.
     carillon.v1.BackfillScheduleRequest.schedule The schedule, given by ID, by `job/name`, or by name alone if that is unique.
@@ -661,6 +663,10 @@ extension Comments {
     carillon.v1.DiscardNoticesRequest.recipient An email address, or the name of a channel. Required.
     carillon.v1.DiscardNoticesRequest.rejected_only If true, only REJECTED notifications are discarded, and those that are still being retried are kept.
     carillon.v1.DiscardNoticesResponse.discarded The number of notifications that were discarded.
+    carillon.v1.DismissScheduledTimesRequest.range The period whose failed and missed times are dismissed. Its end is required, so that the request does not cover a failure that nobody has seen yet.
+    carillon.v1.DismissScheduledTimesRequest.schedule The schedule, given by ID, by `job/name`, or by name alone if that is unique.
+    carillon.v1.DismissScheduledTimesRequest.validate_only If true, the times are counted but nothing is changed.
+    carillon.v1.DismissScheduledTimesResponse.count The number of times that were dismissed.
     carillon.v1.DisplayNames The names to show for principals.
     carillon.v1.DisplayNames.names One name for each principal, in the order of the request. It is the user's email address if no other person has that address. Otherwise, it contains the principal.
     carillon.v1.DownloadBundleRequest.hash The SHA-256 hash of the bundle.
@@ -686,6 +692,7 @@ extension Comments {
     carillon.v1.DueTime.jittered_time The scheduled time plus the jitter. It is absent if no jitter was added.
     carillon.v1.DueTime.schedule The name of the schedule.
     carillon.v1.DueTime.stands_for The number of missed scheduled runs that this execution replaces.
+    carillon.v1.DueTime.utc_offset The offset from UTC of the schedule's time zone at `due_time`, which gives the local date. It is set only in a lease.
     carillon.v1.EnableAccessRequest.lifetime How long the admin's token is valid.
     carillon.v1.EnableAccessRequest.principal The principal that becomes an admin. The default is `admin`.
     carillon.v1.EnableAccessRequest.secret_hash The SHA-256 hash of the secret of that admin's token, as in `CreateTokenRequest`.
@@ -1755,6 +1762,23 @@ extension Comments {
     carillon.v1.ListQueuesResponse.next_page_token The token for the next page. It is empty on the last page.
     carillon.v1.ListQueuesResponse.note Set if the search stopped before it had filled the page.
     carillon.v1.ListQueuesResponse.queues The queues in this page.
+    carillon.v1.ListScheduledTimesRequest.month A month in the schedule's time zone, such as `2027-03`, whose days the response summarizes.
+    carillon.v1.ListScheduledTimesRequest.owed_only If true, lists only the times that are owed.
+    carillon.v1.ListScheduledTimesRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListScheduledTimesRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListScheduledTimesRequest.range Lists only the times in this period.
+    carillon.v1.ListScheduledTimesRequest.schedule The schedule, given by ID, by `job/name`, or by name alone if that is unique. Required.
+    carillon.v1.ListScheduledTimesRequest.states Lists only the times that have one of these states.
+    carillon.v1.ListScheduledTimesResponse.Day The times of one day in the schedule's time zone.
+    carillon.v1.ListScheduledTimesResponse.Day.count The number of the day's times.
+    carillon.v1.ListScheduledTimesResponse.Day.date The date, such as `2027-03-28`.
+    carillon.v1.ListScheduledTimesResponse.Day.owed The number of those that are owed.
+    carillon.v1.ListScheduledTimesResponse.Day.range The period that the day covers.
+    carillon.v1.ListScheduledTimesResponse.Day.state The worst state among the day's times. Owed times rank first, and then the order is FAILED, MISSED, OPEN, DISMISSED, SKIPPED and DONE. It is absent if no time is recorded.
+    carillon.v1.ListScheduledTimesResponse.days Every day of the request's `month`.
+    carillon.v1.ListScheduledTimesResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListScheduledTimesResponse.times The ranges in this page.
+    carillon.v1.ListScheduledTimesResponse.unknown The periods in which times may have run without being listed, because their states were forgotten or the schedule had other times then. A backfill runs such times only with `again`.
     carillon.v1.ListSchedulesRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
     carillon.v1.ListSchedulesRequest.job Lists only the schedules of this job.
     carillon.v1.ListSchedulesRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`.
@@ -2025,6 +2049,7 @@ extension Comments {
     carillon.v1.Operation.FailedRun.due_time The scheduled time of the run.
     carillon.v1.Operation.FailedRun.execution The ID of the execution.
     carillon.v1.Operation.FailedRun.state The state in which the execution ended: FAILED, TIMEOUT, EXPIRED or CANCELLED.
+    carillon.v1.Operation.again Whether a backfill also repeats the times that are done.
     carillon.v1.Operation.cancelled_by The principal that cancelled the operation.
     carillon.v1.Operation.counting Whether the operation is still counting items. No item is processed until the count is finished.
     carillon.v1.Operation.create_time When the operation was created.
@@ -2040,9 +2065,10 @@ extension Comments {
     carillon.v1.Operation.item_errors The errors of the first ten items that failed.
     carillon.v1.Operation.kind The kind of action.
     carillon.v1.Operation.live_runs The number of a backfill's runs that are waiting or running.
+    carillon.v1.Operation.owed_only Whether a backfill runs only the times that are owed.
     carillon.v1.Operation.priority The new priority, if the kind is REPRIORITIZE.
     carillon.v1.Operation.range The time range of a backfill, or of a replay by time.
-    carillon.v1.Operation.remaining_range The part of a backfill's range whose runs were not started, because the backfill stopped early. A backfill of this range resumes it.
+    carillon.v1.Operation.remaining_range The part of a backfill's range whose runs were not started, because the backfill stopped early. A backfill of this range, with the same `again` and `owed_only`, resumes it.
     carillon.v1.Operation.selection The selection in the request.
     carillon.v1.Operation.skipped The number of items that were counted but had changed or been deleted before they were reached. For a backfill, it is the number of runs that the overlap policy skipped.
     carillon.v1.Operation.state The current state.
@@ -2462,12 +2488,13 @@ extension Comments {
     carillon.v1.Schedule A rule that creates executions of a job at certain times.
     carillon.v1.Schedule.at_time The time of a single run.
     carillon.v1.Schedule.authors Output only. The principals that last chose the schedule's times and its payload. They are the requesters of its runs. Authors are recorded only while access control is enabled.
-    carillon.v1.Schedule.buffer_limit The maximum number of buffered runs with the overlap policy BUFFER_ALL. The default is 1,000.
+    carillon.v1.Schedule.buffer_limit The maximum number of times that wait for their turn with the catch-up policy EACH. Further times are owed, but need a backfill. The default is 1,000.
     carillon.v1.Schedule.buffered Output only. The number of runs that the overlap policy has buffered.
     carillon.v1.Schedule.calendars The names of at most 8 calendars. Runs that are scheduled on their days or inside their windows are skipped.
-    carillon.v1.Schedule.catch_up Which missed runs are started late. The default is LATEST.
-    carillon.v1.Schedule.catch_up_limit The maximum number of missed runs that the catch-up policy EACH starts, at most 200. The default is 100.
-    carillon.v1.Schedule.catch_up_window Missed runs that are older than this are never started. The default is the cluster's setting, initially 24 hours.
+    carillon.v1.Schedule.catch_up Which missed or failed times are owed. The default is LATEST.
+    carillon.v1.Schedule.catch_up_by_upgrade Output only. Whether an upgrade has chosen `catch_up`. A definition that omits the field keeps it.
+    carillon.v1.Schedule.catch_up_limit The maximum number of runs that the catch-up policy EACH starts after an outage or a freeze, at most 200. The default is 100.
+    carillon.v1.Schedule.catch_up_window After an outage of the cluster, only a backfill starts the times that are older than this. The default is the cluster's setting, initially 24 hours.
     carillon.v1.Schedule.content_type The media type of `payload`. The default is `application/json`.
     carillon.v1.Schedule.create_time Output only. When the schedule was created.
     carillon.v1.Schedule.creator Output only. The principal that created the schedule.
@@ -2491,6 +2518,7 @@ extension Comments {
     carillon.v1.Schedule.next_run_skipped Output only. Whether the run at `next_run_time` will be skipped because of SkipDueTimes.
     carillon.v1.Schedule.next_run_time Output only. The time of the next scheduled run.
     carillon.v1.Schedule.overlap What happens at a scheduled time while an earlier run of the schedule, or another run of the job with the same payload, is in progress. The default is SKIP.
+    carillon.v1.Schedule.owed_times Output only. The number of times that the schedule owes. ListScheduledTimes names them.
     carillon.v1.Schedule.pause Output only. Who paused the schedule, when and why. It is absent unless the schedule is paused.
     carillon.v1.Schedule.pause_on_failure If true, the schedule is paused when a run ends as FAILED, TIMEOUT or EXPIRED. A failed run of a backfill stops the backfill instead.
     carillon.v1.Schedule.payload The input of each execution.
@@ -2508,24 +2536,37 @@ extension Comments {
     carillon.v1.Schedule.warnings Output only. Human-readable warnings about the schedule or the request.
     carillon.v1.Schedule.zone The IANA time zone, such as `Europe/Berlin`. The default is UTC.
     carillon.v1.ScheduleService Manages schedules, and the calendars that exclude days from them.
-    carillon.v1.ScheduleService.BackfillSchedule Starts an operation that runs the job for each scheduled time in a past range.
+    carillon.v1.ScheduleService.BackfillSchedule Starts an operation that runs the job for each time in a past range that is not done. It continues a failed run like a requeue.
     carillon.v1.ScheduleService.CreateCalendar Creates a calendar.
     carillon.v1.ScheduleService.CreateSchedule Creates a schedule for a job.
     carillon.v1.ScheduleService.DeleteCalendar Deletes a calendar. The call fails while a schedule uses the calendar.
-    carillon.v1.ScheduleService.DeleteSchedule Deletes a schedule, with its history of skipped runs.
+    carillon.v1.ScheduleService.DeleteSchedule Deletes a schedule, with the states of its times.
+    carillon.v1.ScheduleService.DismissScheduledTimes Dismisses the failed and missed times in a range, together with their dead letters.
     carillon.v1.ScheduleService.Forecast Lists the upcoming runs of all schedules, with the usual duration of each.
     carillon.v1.ScheduleService.GetCalendar Returns a calendar.
     carillon.v1.ScheduleService.GetSchedule Returns a schedule.
     carillon.v1.ScheduleService.ListCalendars Lists calendars.
+    carillon.v1.ScheduleService.ListScheduledTimes Lists the states of a schedule's times as ranges, newest first.
     carillon.v1.ScheduleService.ListSchedules Lists schedules.
     carillon.v1.ScheduleService.ListSkips Lists a schedule's skipped and missed runs as time ranges, newest first.
-    carillon.v1.ScheduleService.PauseSchedule Pauses a schedule. Its runs are skipped until it resumes.
+    carillon.v1.ScheduleService.PauseSchedule Pauses a schedule. It starts no runs until it resumes.
     carillon.v1.ScheduleService.PreviewSchedule Describes a schedule in plain words, and lists its next scheduled times.
-    carillon.v1.ScheduleService.ResumeSchedule Resumes a paused schedule. The runs that were skipped during the pause are not repeated.
+    carillon.v1.ScheduleService.ResumeSchedule Resumes a paused schedule. The times during the pause do not run. With the catch-up policy EACH, they are owed.
     carillon.v1.ScheduleService.SkipDueTimes Skips upcoming scheduled runs, or withdraws such a request.
-    carillon.v1.ScheduleService.TriggerSchedule Runs a schedule's job now, even during a pause. The scheduled times do not change.
+    carillon.v1.ScheduleService.TriggerSchedule Runs a schedule's job now, even during a pause. If the request has no payload and the schedule owes times, the run is for the newest of them.
     carillon.v1.ScheduleService.UpdateCalendar Updates a calendar. The change applies immediately to the schedules that use it.
     carillon.v1.ScheduleService.UpdateSchedule Updates a schedule. A schedule cannot be renamed or moved to another job.
+    carillon.v1.ScheduledTimes Consecutive times of a schedule that have the same state for the same reason.
+    carillon.v1.ScheduledTimes.count The number of times.
+    carillon.v1.ScheduledTimes.execution The ID of the run of an open or failed time. An open time that waits for its turn has none yet.
+    carillon.v1.ScheduledTimes.first_time The oldest of the times.
+    carillon.v1.ScheduledTimes.last_time The newest of the times.
+    carillon.v1.ScheduledTimes.local_first `first_time` in RFC 3339 with the schedule's offset from UTC, as in `CARILLON_DUE`.
+    carillon.v1.ScheduledTimes.local_last `last_time` in the same form.
+    carillon.v1.ScheduledTimes.owed Whether the times are still owed.
+    carillon.v1.ScheduledTimes.queued Whether the times start by themselves when it is their turn.
+    carillon.v1.ScheduledTimes.reason The name of the state in which the run has failed, such as `TIMEOUT`, or the name of the `Skip.Reason` for which there was no run.
+    carillon.v1.ScheduledTimes.state The state of the times.
     carillon.v1.SearchLogsRequest The request for SearchLogs.
     carillon.v1.SearchLogsRequest.execution The ID of an execution. The search covers all its attempts, steps, hosts and children. Set either this field or `job`.
     carillon.v1.SearchLogsRequest.job The name or ID of a job. The search covers its stored runs, newest first.
@@ -2628,7 +2669,7 @@ extension Comments {
     carillon.v1.Settings.redaction_rules At most 32 regular expressions for text that workers mask in the logs of all jobs.
     carillon.v1.Settings.result_bytes The maximum size of an execution's result in bytes, at most 3 MiB. The default is 1 MiB.
     carillon.v1.Settings.retention How long finished executions are kept. The limits on count and size apply to all jobs together. By default, completed executions are kept for 7 days, and others for 30 days.
-    carillon.v1.Settings.scheduled_dead_letters The maximum number of a job's scheduled runs that stay dead letters. When another one fails, the oldest is discarded. The default is 10. A cluster that was created before release 0.5.0 has the maximum of 1,000,000, which keeps them all. An update without a mask keeps the setting if this is 0.
+    carillon.v1.Settings.scheduled_dead_letters Set `catchUp: each` on the schedules whose failed times must all be kept.
     carillon.v1.Settings.schedules The maximum number of schedules. The default is 1,000,000.
     carillon.v1.Settings.session_ttl How long a worker may run its attempts without a confirmed renewal of its session, from 1 second to 10 minutes. The default is 10 seconds.
     carillon.v1.Settings.sessions The maximum number of worker sessions. The default is 10,000.
@@ -2811,6 +2852,7 @@ extension Comments {
     carillon.v1.TriggerScheduleRequest.overlap The overlap policy for this run. The default is the schedule's policy.
     carillon.v1.TriggerScheduleRequest.payload The payload for this run. The default is the schedule's payload.
     carillon.v1.TriggerScheduleRequest.schedule The schedule, given by ID, by `job/name`, or by name alone if that is unique.
+    carillon.v1.TriggerScheduleResponse.due_time The owed time for which the execution runs, if there is one.
     carillon.v1.TriggerScheduleResponse.execution The ID of the new execution. It is empty if the overlap policy did not start one.
     carillon.v1.TriggerScheduleResponse.reason The reason why the run was skipped, such as `OVERLAP`.
     carillon.v1.TriggerScheduleResponse.skipped Whether the run was skipped.

@@ -635,7 +635,7 @@ public struct DeleteEventTypeRequest: WireMessage {
 extension Event: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Event
   public static var typeName: String { "carillon.v1.Event" }
-  public static var rules: MessageRules { MessageRules(296) }
+  public static var rules: MessageRules { MessageRules(302) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__event()
   }
@@ -745,7 +745,7 @@ extension Event: @unsafe ProtobufCBacked {
 extension PublishEventsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PublishEventsRequest
   public static var typeName: String { "carillon.v1.PublishEventsRequest" }
-  public static var rules: MessageRules { MessageRules(297) }
+  public static var rules: MessageRules { MessageRules(303) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__publish_events_request()
   }
@@ -783,7 +783,7 @@ extension PublishEventsRequest: @unsafe ProtobufCBacked {
 extension PublishEventsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PublishEventsResponse
   public static var typeName: String { "carillon.v1.PublishEventsResponse" }
-  public static var rules: MessageRules { MessageRules(298) }
+  public static var rules: MessageRules { MessageRules(304) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__publish_events_response()
   }
@@ -823,7 +823,7 @@ extension PublishEventsResponse: @unsafe ProtobufCBacked {
 extension PublishEventsResponse.Item: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PublishEventsResponse__Item
   public static var typeName: String { "carillon.v1.PublishEventsResponse.Item" }
-  public static var rules: MessageRules { MessageRules(299) }
+  public static var rules: MessageRules { MessageRules(305) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__publish_events_response__item()
   }
@@ -867,7 +867,7 @@ extension PublishEventsResponse.Item: @unsafe ProtobufCBacked {
 extension GetEventRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetEventRequest
   public static var typeName: String { "carillon.v1.GetEventRequest" }
-  public static var rules: MessageRules { MessageRules(300) }
+  public static var rules: MessageRules { MessageRules(306) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_event_request()
   }
@@ -900,7 +900,7 @@ extension GetEventRequest: @unsafe ProtobufCBacked {
 extension CancelEventRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CancelEventRequest
   public static var typeName: String { "carillon.v1.CancelEventRequest" }
-  public static var rules: MessageRules { MessageRules(301) }
+  public static var rules: MessageRules { MessageRules(307) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cancel_event_request()
   }
@@ -933,7 +933,7 @@ extension CancelEventRequest: @unsafe ProtobufCBacked {
 extension EventFilter: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EventFilter
   public static var typeName: String { "carillon.v1.EventFilter" }
-  public static var rules: MessageRules { MessageRules(302) }
+  public static var rules: MessageRules { MessageRules(308) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__event_filter()
   }
@@ -983,7 +983,7 @@ extension EventFilter: @unsafe ProtobufCBacked {
 extension ListEventsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListEventsRequest
   public static var typeName: String { "carillon.v1.ListEventsRequest" }
-  public static var rules: MessageRules { MessageRules(303) }
+  public static var rules: MessageRules { MessageRules(309) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_events_request()
   }
@@ -1038,7 +1038,7 @@ extension ListEventsRequest: @unsafe ProtobufCBacked {
 extension ListEventsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListEventsResponse
   public static var typeName: String { "carillon.v1.ListEventsResponse" }
-  public static var rules: MessageRules { MessageRules(304) }
+  public static var rules: MessageRules { MessageRules(310) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_events_response()
   }
@@ -1097,7 +1097,7 @@ extension ListEventsResponse: @unsafe ProtobufCBacked {
 extension SubscribeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SubscribeRequest
   public static var typeName: String { "carillon.v1.SubscribeRequest" }
-  public static var rules: MessageRules { MessageRules(305) }
+  public static var rules: MessageRules { MessageRules(311) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__subscribe_request()
   }
@@ -1152,7 +1152,7 @@ extension SubscribeRequest: @unsafe ProtobufCBacked {
 extension SubscribeResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SubscribeResponse
   public static var typeName: String { "carillon.v1.SubscribeResponse" }
-  public static var rules: MessageRules { MessageRules(306) }
+  public static var rules: MessageRules { MessageRules(312) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__subscribe_response()
   }
@@ -1202,7 +1202,7 @@ extension SubscribeResponse: @unsafe ProtobufCBacked {
 extension SubscribeResponse.Gap: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SubscribeResponse__Gap
   public static var typeName: String { "carillon.v1.SubscribeResponse.Gap" }
-  public static var rules: MessageRules { MessageRules(307) }
+  public static var rules: MessageRules { MessageRules(313) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__subscribe_response__gap()
   }
@@ -1241,7 +1241,7 @@ extension SubscribeResponse.Gap: @unsafe ProtobufCBacked {
 extension SubscribeResponse.Mark: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SubscribeResponse__Mark
   public static var typeName: String { "carillon.v1.SubscribeResponse.Mark" }
-  public static var rules: MessageRules { MessageRules(308) }
+  public static var rules: MessageRules { MessageRules(314) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__subscribe_response__mark()
   }
@@ -1274,7 +1274,7 @@ extension SubscribeResponse.Mark: @unsafe ProtobufCBacked {
 extension TraceEventRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TraceEventRequest
   public static var typeName: String { "carillon.v1.TraceEventRequest" }
-  public static var rules: MessageRules { MessageRules(309) }
+  public static var rules: MessageRules { MessageRules(315) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trace_event_request()
   }
@@ -1311,7 +1311,7 @@ extension TraceEventRequest: @unsafe ProtobufCBacked {
 extension TraceEventResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TraceEventResponse
   public static var typeName: String { "carillon.v1.TraceEventResponse" }
-  public static var rules: MessageRules { MessageRules(310) }
+  public static var rules: MessageRules { MessageRules(316) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trace_event_response()
   }
@@ -1349,7 +1349,7 @@ extension TraceEventResponse: @unsafe ProtobufCBacked {
 extension TraceEventResponse.Node: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TraceEventResponse__Node
   public static var typeName: String { "carillon.v1.TraceEventResponse.Node" }
-  public static var rules: MessageRules { MessageRules(311) }
+  public static var rules: MessageRules { MessageRules(317) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trace_event_response__node()
   }
@@ -1409,7 +1409,7 @@ extension TraceEventResponse.Node: @unsafe ProtobufCBacked {
 extension TraceEventResponse.TracedEvent: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TraceEventResponse__TracedEvent
   public static var typeName: String { "carillon.v1.TraceEventResponse.TracedEvent" }
-  public static var rules: MessageRules { MessageRules(312) }
+  public static var rules: MessageRules { MessageRules(318) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trace_event_response__traced_event()
   }
@@ -1452,7 +1452,7 @@ extension TraceEventResponse.TracedEvent: @unsafe ProtobufCBacked {
 extension TraceEventResponse.TracedExecution: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TraceEventResponse__TracedExecution
   public static var typeName: String { "carillon.v1.TraceEventResponse.TracedExecution" }
-  public static var rules: MessageRules { MessageRules(313) }
+  public static var rules: MessageRules { MessageRules(319) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trace_event_response__traced_execution()
   }
@@ -1509,7 +1509,7 @@ extension TraceEventResponse.TracedExecution: @unsafe ProtobufCBacked {
 extension ReplayEventsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReplayEventsRequest
   public static var typeName: String { "carillon.v1.ReplayEventsRequest" }
-  public static var rules: MessageRules { MessageRules(314) }
+  public static var rules: MessageRules { MessageRules(320) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__replay_events_request()
   }
@@ -1578,7 +1578,7 @@ extension ReplayEventsRequest: @unsafe ProtobufCBacked {
 extension EventType: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EventType
   public static var typeName: String { "carillon.v1.EventType" }
-  public static var rules: MessageRules { MessageRules(315) }
+  public static var rules: MessageRules { MessageRules(321) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__event_type()
   }
@@ -1702,7 +1702,7 @@ extension EventType: @unsafe ProtobufCBacked {
 extension CreateEventTypeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateEventTypeRequest
   public static var typeName: String { "carillon.v1.CreateEventTypeRequest" }
-  public static var rules: MessageRules { MessageRules(316) }
+  public static var rules: MessageRules { MessageRules(322) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_event_type_request()
   }
@@ -1739,7 +1739,7 @@ extension CreateEventTypeRequest: @unsafe ProtobufCBacked {
 extension GetEventTypeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetEventTypeRequest
   public static var typeName: String { "carillon.v1.GetEventTypeRequest" }
-  public static var rules: MessageRules { MessageRules(317) }
+  public static var rules: MessageRules { MessageRules(323) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_event_type_request()
   }
@@ -1772,7 +1772,7 @@ extension GetEventTypeRequest: @unsafe ProtobufCBacked {
 extension ListEventTypesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListEventTypesRequest
   public static var typeName: String { "carillon.v1.ListEventTypesRequest" }
-  public static var rules: MessageRules { MessageRules(318) }
+  public static var rules: MessageRules { MessageRules(324) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_event_types_request()
   }
@@ -1815,7 +1815,7 @@ extension ListEventTypesRequest: @unsafe ProtobufCBacked {
 extension ListEventTypesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListEventTypesResponse
   public static var typeName: String { "carillon.v1.ListEventTypesResponse" }
-  public static var rules: MessageRules { MessageRules(319) }
+  public static var rules: MessageRules { MessageRules(325) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_event_types_response()
   }
@@ -1855,7 +1855,7 @@ extension ListEventTypesResponse: @unsafe ProtobufCBacked {
 extension UpdateEventTypeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateEventTypeRequest
   public static var typeName: String { "carillon.v1.UpdateEventTypeRequest" }
-  public static var rules: MessageRules { MessageRules(320) }
+  public static var rules: MessageRules { MessageRules(326) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_event_type_request()
   }
@@ -1898,7 +1898,7 @@ extension UpdateEventTypeRequest: @unsafe ProtobufCBacked {
 extension DeleteEventTypeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteEventTypeRequest
   public static var typeName: String { "carillon.v1.DeleteEventTypeRequest" }
-  public static var rules: MessageRules { MessageRules(321) }
+  public static var rules: MessageRules { MessageRules(327) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_event_type_request()
   }

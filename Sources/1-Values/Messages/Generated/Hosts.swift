@@ -500,7 +500,7 @@ public struct ForgetHostResponse: WireMessage {
 extension Host: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Host
   public static var typeName: String { "carillon.v1.Host" }
-  public static var rules: MessageRules { MessageRules(356) }
+  public static var rules: MessageRules { MessageRules(362) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__host()
   }
@@ -632,7 +632,7 @@ extension Host: @unsafe ProtobufCBacked {
 extension Host.Work: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Host__Work
   public static var typeName: String { "carillon.v1.Host.Work" }
-  public static var rules: MessageRules { MessageRules(357) }
+  public static var rules: MessageRules { MessageRules(363) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__host__work()
   }
@@ -681,7 +681,7 @@ extension Host.Work: @unsafe ProtobufCBacked {
 extension HostOwners: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__HostOwners
   public static var typeName: String { "carillon.v1.HostOwners" }
-  public static var rules: MessageRules { MessageRules(358) }
+  public static var rules: MessageRules { MessageRules(364) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__host_owners()
   }
@@ -719,7 +719,7 @@ extension HostOwners: @unsafe ProtobufCBacked {
 extension AssignHostRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AssignHostRequest
   public static var typeName: String { "carillon.v1.AssignHostRequest" }
-  public static var rules: MessageRules { MessageRules(359) }
+  public static var rules: MessageRules { MessageRules(365) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__assign_host_request()
   }
@@ -760,7 +760,7 @@ extension AssignHostRequest: @unsafe ProtobufCBacked {
 extension AssignHostResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AssignHostResponse
   public static var typeName: String { "carillon.v1.AssignHostResponse" }
-  public static var rules: MessageRules { MessageRules(360) }
+  public static var rules: MessageRules { MessageRules(366) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__assign_host_response()
   }
@@ -796,7 +796,7 @@ extension AssignHostResponse: @unsafe ProtobufCBacked {
 extension HostConnection: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__HostConnection
   public static var typeName: String { "carillon.v1.HostConnection" }
-  public static var rules: MessageRules { MessageRules(361) }
+  public static var rules: MessageRules { MessageRules(367) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__host_connection()
   }
@@ -855,7 +855,7 @@ extension HostConnection: @unsafe ProtobufCBacked {
 extension ConnectionTest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConnectionTest
   public static var typeName: String { "carillon.v1.ConnectionTest" }
-  public static var rules: MessageRules { MessageRules(362) }
+  public static var rules: MessageRules { MessageRules(368) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__connection_test()
   }
@@ -900,7 +900,7 @@ extension ConnectionTest: @unsafe ProtobufCBacked {
 extension AddHostRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AddHostRequest
   public static var typeName: String { "carillon.v1.AddHostRequest" }
-  public static var rules: MessageRules { MessageRules(363) }
+  public static var rules: MessageRules { MessageRules(369) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__add_host_request()
   }
@@ -960,7 +960,7 @@ extension AddHostRequest: @unsafe ProtobufCBacked {
 extension AddHostResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AddHostResponse
   public static var typeName: String { "carillon.v1.AddHostResponse" }
-  public static var rules: MessageRules { MessageRules(364) }
+  public static var rules: MessageRules { MessageRules(370) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__add_host_response()
   }
@@ -1000,7 +1000,7 @@ extension AddHostResponse: @unsafe ProtobufCBacked {
 extension ListHostsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListHostsRequest
   public static var typeName: String { "carillon.v1.ListHostsRequest" }
-  public static var rules: MessageRules { MessageRules(365) }
+  public static var rules: MessageRules { MessageRules(371) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_hosts_request()
   }
@@ -1039,7 +1039,7 @@ extension ListHostsRequest: @unsafe ProtobufCBacked {
 extension ListHostsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListHostsResponse
   public static var typeName: String { "carillon.v1.ListHostsResponse" }
-  public static var rules: MessageRules { MessageRules(366) }
+  public static var rules: MessageRules { MessageRules(372) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_hosts_response()
   }
@@ -1092,7 +1092,7 @@ extension ListHostsResponse: @unsafe ProtobufCBacked {
 extension GetHostRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetHostRequest
   public static var typeName: String { "carillon.v1.GetHostRequest" }
-  public static var rules: MessageRules { MessageRules(367) }
+  public static var rules: MessageRules { MessageRules(373) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_host_request()
   }
@@ -1125,7 +1125,7 @@ extension GetHostRequest: @unsafe ProtobufCBacked {
 extension DrainHostRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DrainHostRequest
   public static var typeName: String { "carillon.v1.DrainHostRequest" }
-  public static var rules: MessageRules { MessageRules(368) }
+  public static var rules: MessageRules { MessageRules(374) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__drain_host_request()
   }
@@ -1170,7 +1170,7 @@ extension DrainHostRequest: @unsafe ProtobufCBacked {
 extension ResumeHostRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResumeHostRequest
   public static var typeName: String { "carillon.v1.ResumeHostRequest" }
-  public static var rules: MessageRules { MessageRules(369) }
+  public static var rules: MessageRules { MessageRules(375) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resume_host_request()
   }
@@ -1203,7 +1203,7 @@ extension ResumeHostRequest: @unsafe ProtobufCBacked {
 extension PreviewDrainRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PreviewDrainRequest
   public static var typeName: String { "carillon.v1.PreviewDrainRequest" }
-  public static var rules: MessageRules { MessageRules(370) }
+  public static var rules: MessageRules { MessageRules(376) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__preview_drain_request()
   }
@@ -1240,7 +1240,7 @@ extension PreviewDrainRequest: @unsafe ProtobufCBacked {
 extension PreviewDrainResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PreviewDrainResponse
   public static var typeName: String { "carillon.v1.PreviewDrainResponse" }
-  public static var rules: MessageRules { MessageRules(371) }
+  public static var rules: MessageRules { MessageRules(377) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__preview_drain_response()
   }
@@ -1292,7 +1292,7 @@ extension PreviewDrainResponse: @unsafe ProtobufCBacked {
 extension ForgetHostRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ForgetHostRequest
   public static var typeName: String { "carillon.v1.ForgetHostRequest" }
-  public static var rules: MessageRules { MessageRules(372) }
+  public static var rules: MessageRules { MessageRules(378) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__forget_host_request()
   }
@@ -1325,7 +1325,7 @@ extension ForgetHostRequest: @unsafe ProtobufCBacked {
 extension ForgetHostResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ForgetHostResponse
   public static var typeName: String { "carillon.v1.ForgetHostResponse" }
-  public static var rules: MessageRules { MessageRules(373) }
+  public static var rules: MessageRules { MessageRules(379) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__forget_host_response()
   }

@@ -296,7 +296,7 @@ public struct CompactResponse: WireMessage {
 extension SaveSnapshotRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SaveSnapshotRequest
   public static var typeName: String { "carillon.v1.SaveSnapshotRequest" }
-  public static var rules: MessageRules { MessageRules(410) }
+  public static var rules: MessageRules { MessageRules(416) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__save_snapshot_request()
   }
@@ -333,7 +333,7 @@ extension SaveSnapshotRequest: @unsafe ProtobufCBacked {
 extension SaveSnapshotResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SaveSnapshotResponse
   public static var typeName: String { "carillon.v1.SaveSnapshotResponse" }
-  public static var rules: MessageRules { MessageRules(411) }
+  public static var rules: MessageRules { MessageRules(417) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__save_snapshot_response()
   }
@@ -378,7 +378,7 @@ extension SaveSnapshotResponse: @unsafe ProtobufCBacked {
 extension SaveSnapshotResponse.File: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SaveSnapshotResponse__File
   public static var typeName: String { "carillon.v1.SaveSnapshotResponse.File" }
-  public static var rules: MessageRules { MessageRules(412) }
+  public static var rules: MessageRules { MessageRules(418) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__save_snapshot_response__file()
   }
@@ -415,7 +415,7 @@ extension SaveSnapshotResponse.File: @unsafe ProtobufCBacked {
 extension SaveSnapshotResponse.Header: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SaveSnapshotResponse__Header
   public static var typeName: String { "carillon.v1.SaveSnapshotResponse.Header" }
-  public static var rules: MessageRules { MessageRules(413) }
+  public static var rules: MessageRules { MessageRules(419) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__save_snapshot_response__header()
   }
@@ -491,7 +491,7 @@ extension SaveSnapshotResponse.Header: @unsafe ProtobufCBacked {
 extension SaveSnapshotResponse.Chunk: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SaveSnapshotResponse__Chunk
   public static var typeName: String { "carillon.v1.SaveSnapshotResponse.Chunk" }
-  public static var rules: MessageRules { MessageRules(414) }
+  public static var rules: MessageRules { MessageRules(420) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__save_snapshot_response__chunk()
   }
@@ -528,7 +528,7 @@ extension SaveSnapshotResponse.Chunk: @unsafe ProtobufCBacked {
 extension CreateBackupRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateBackupRequest
   public static var typeName: String { "carillon.v1.CreateBackupRequest" }
-  public static var rules: MessageRules { MessageRules(415) }
+  public static var rules: MessageRules { MessageRules(421) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_backup_request()
   }
@@ -563,7 +563,7 @@ extension CreateBackupRequest: @unsafe ProtobufCBacked {
 extension CreateBackupResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateBackupResponse
   public static var typeName: String { "carillon.v1.CreateBackupResponse" }
-  public static var rules: MessageRules { MessageRules(416) }
+  public static var rules: MessageRules { MessageRules(422) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_backup_response()
   }
@@ -602,7 +602,7 @@ extension CreateBackupResponse: @unsafe ProtobufCBacked {
 extension DiagnoseRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiagnoseRequest
   public static var typeName: String { "carillon.v1.DiagnoseRequest" }
-  public static var rules: MessageRules { MessageRules(417) }
+  public static var rules: MessageRules { MessageRules(423) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__diagnose_request()
   }
@@ -637,7 +637,7 @@ extension DiagnoseRequest: @unsafe ProtobufCBacked {
 extension DiagnoseResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiagnoseResponse
   public static var typeName: String { "carillon.v1.DiagnoseResponse" }
-  public static var rules: MessageRules { MessageRules(418) }
+  public static var rules: MessageRules { MessageRules(424) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__diagnose_response()
   }
@@ -698,7 +698,7 @@ extension DiagnoseResponse: @unsafe ProtobufCBacked {
 extension SetLogLevelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SetLogLevelRequest
   public static var typeName: String { "carillon.v1.SetLogLevelRequest" }
-  public static var rules: MessageRules { MessageRules(419) }
+  public static var rules: MessageRules { MessageRules(425) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__set_log_level_request()
   }
@@ -739,7 +739,7 @@ extension SetLogLevelRequest: @unsafe ProtobufCBacked {
 extension CompactRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CompactRequest
   public static var typeName: String { "carillon.v1.CompactRequest" }
-  public static var rules: MessageRules { MessageRules(420) }
+  public static var rules: MessageRules { MessageRules(426) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__compact_request()
   }
@@ -772,7 +772,7 @@ extension CompactRequest: @unsafe ProtobufCBacked {
 extension CompactResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CompactResponse
   public static var typeName: String { "carillon.v1.CompactResponse" }
-  public static var rules: MessageRules { MessageRules(421) }
+  public static var rules: MessageRules { MessageRules(427) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__compact_response()
   }

@@ -717,7 +717,7 @@ public struct CallHookRequest: WireMessage {
 extension Bundle: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Bundle
   public static var typeName: String { "carillon.v1.Bundle" }
-  public static var rules: MessageRules { MessageRules(422) }
+  public static var rules: MessageRules { MessageRules(428) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__bundle()
   }
@@ -760,7 +760,7 @@ extension Bundle: @unsafe ProtobufCBacked {
 extension UploadBundleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UploadBundleRequest
   public static var typeName: String { "carillon.v1.UploadBundleRequest" }
-  public static var rules: MessageRules { MessageRules(423) }
+  public static var rules: MessageRules { MessageRules(429) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__upload_bundle_request()
   }
@@ -803,7 +803,7 @@ extension UploadBundleRequest: @unsafe ProtobufCBacked {
 extension UploadBundleResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UploadBundleResponse
   public static var typeName: String { "carillon.v1.UploadBundleResponse" }
-  public static var rules: MessageRules { MessageRules(424) }
+  public static var rules: MessageRules { MessageRules(430) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__upload_bundle_response()
   }
@@ -838,7 +838,7 @@ extension UploadBundleResponse: @unsafe ProtobufCBacked {
 extension GetBundleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetBundleRequest
   public static var typeName: String { "carillon.v1.GetBundleRequest" }
-  public static var rules: MessageRules { MessageRules(425) }
+  public static var rules: MessageRules { MessageRules(431) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_bundle_request()
   }
@@ -871,7 +871,7 @@ extension GetBundleRequest: @unsafe ProtobufCBacked {
 extension DownloadBundleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DownloadBundleRequest
   public static var typeName: String { "carillon.v1.DownloadBundleRequest" }
-  public static var rules: MessageRules { MessageRules(426) }
+  public static var rules: MessageRules { MessageRules(432) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__download_bundle_request()
   }
@@ -906,7 +906,7 @@ extension DownloadBundleRequest: @unsafe ProtobufCBacked {
 extension DownloadBundleResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DownloadBundleResponse
   public static var typeName: String { "carillon.v1.DownloadBundleResponse" }
-  public static var rules: MessageRules { MessageRules(427) }
+  public static var rules: MessageRules { MessageRules(433) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__download_bundle_response()
   }
@@ -945,7 +945,7 @@ extension DownloadBundleResponse: @unsafe ProtobufCBacked {
 extension Module: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Module
   public static var typeName: String { "carillon.v1.Module" }
-  public static var rules: MessageRules { MessageRules(428) }
+  public static var rules: MessageRules { MessageRules(434) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module()
   }
@@ -1062,7 +1062,7 @@ extension Module: @unsafe ProtobufCBacked {
 extension Module.Handler: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Module__Handler
   public static var typeName: String { "carillon.v1.Module.Handler" }
-  public static var rules: MessageRules { MessageRules(429) }
+  public static var rules: MessageRules { MessageRules(435) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module__handler()
   }
@@ -1118,7 +1118,7 @@ extension Module.Handler: @unsafe ProtobufCBacked {
 extension Module.Listener: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Module__Listener
   public static var typeName: String { "carillon.v1.Module.Listener" }
-  public static var rules: MessageRules { MessageRules(430) }
+  public static var rules: MessageRules { MessageRules(436) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module__listener()
   }
@@ -1167,7 +1167,7 @@ extension Module.Listener: @unsafe ProtobufCBacked {
 extension Module.Emitter: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Module__Emitter
   public static var typeName: String { "carillon.v1.Module.Emitter" }
-  public static var rules: MessageRules { MessageRules(431) }
+  public static var rules: MessageRules { MessageRules(437) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module__emitter()
   }
@@ -1208,7 +1208,7 @@ extension Module.Emitter: @unsafe ProtobufCBacked {
 extension Module.Route: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Module__Route
   public static var typeName: String { "carillon.v1.Module.Route" }
-  public static var rules: MessageRules { MessageRules(432) }
+  public static var rules: MessageRules { MessageRules(438) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module__route()
   }
@@ -1287,7 +1287,7 @@ extension Module.Route: @unsafe ProtobufCBacked {
 extension Module.Version: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Module__Version
   public static var typeName: String { "carillon.v1.Module.Version" }
-  public static var rules: MessageRules { MessageRules(433) }
+  public static var rules: MessageRules { MessageRules(439) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module__version()
   }
@@ -1332,7 +1332,7 @@ extension Module.Version: @unsafe ProtobufCBacked {
 extension ApplyModuleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyModuleRequest
   public static var typeName: String { "carillon.v1.ApplyModuleRequest" }
-  public static var rules: MessageRules { MessageRules(434) }
+  public static var rules: MessageRules { MessageRules(440) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_module_request()
   }
@@ -1385,7 +1385,7 @@ extension ApplyModuleRequest: @unsafe ProtobufCBacked {
 extension BundleFunctions: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__BundleFunctions
   public static var typeName: String { "carillon.v1.BundleFunctions" }
-  public static var rules: MessageRules { MessageRules(435) }
+  public static var rules: MessageRules { MessageRules(441) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__bundle_functions()
   }
@@ -1421,7 +1421,7 @@ extension BundleFunctions: @unsafe ProtobufCBacked {
 extension ApplyModuleResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyModuleResponse
   public static var typeName: String { "carillon.v1.ApplyModuleResponse" }
-  public static var rules: MessageRules { MessageRules(436) }
+  public static var rules: MessageRules { MessageRules(442) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_module_response()
   }
@@ -1477,7 +1477,7 @@ extension ApplyModuleResponse: @unsafe ProtobufCBacked {
 extension ApplyModuleResponse.Change: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyModuleResponse__Change
   public static var typeName: String { "carillon.v1.ApplyModuleResponse.Change" }
-  public static var rules: MessageRules { MessageRules(437) }
+  public static var rules: MessageRules { MessageRules(443) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_module_response__change()
   }
@@ -1542,7 +1542,7 @@ extension ApplyModuleResponse.Change: @unsafe ProtobufCBacked {
 extension GetModuleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetModuleRequest
   public static var typeName: String { "carillon.v1.GetModuleRequest" }
-  public static var rules: MessageRules { MessageRules(438) }
+  public static var rules: MessageRules { MessageRules(444) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_module_request()
   }
@@ -1575,7 +1575,7 @@ extension GetModuleRequest: @unsafe ProtobufCBacked {
 extension ListModulesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListModulesRequest
   public static var typeName: String { "carillon.v1.ListModulesRequest" }
-  public static var rules: MessageRules { MessageRules(439) }
+  public static var rules: MessageRules { MessageRules(445) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_modules_request()
   }
@@ -1618,7 +1618,7 @@ extension ListModulesRequest: @unsafe ProtobufCBacked {
 extension ListModulesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListModulesResponse
   public static var typeName: String { "carillon.v1.ListModulesResponse" }
-  public static var rules: MessageRules { MessageRules(440) }
+  public static var rules: MessageRules { MessageRules(446) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_modules_response()
   }
@@ -1665,7 +1665,7 @@ extension ListModulesResponse: @unsafe ProtobufCBacked {
 extension EnableModuleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnableModuleRequest
   public static var typeName: String { "carillon.v1.EnableModuleRequest" }
-  public static var rules: MessageRules { MessageRules(441) }
+  public static var rules: MessageRules { MessageRules(447) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enable_module_request()
   }
@@ -1700,7 +1700,7 @@ extension EnableModuleRequest: @unsafe ProtobufCBacked {
 extension DisableModuleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DisableModuleRequest
   public static var typeName: String { "carillon.v1.DisableModuleRequest" }
-  public static var rules: MessageRules { MessageRules(442) }
+  public static var rules: MessageRules { MessageRules(448) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__disable_module_request()
   }
@@ -1741,7 +1741,7 @@ extension DisableModuleRequest: @unsafe ProtobufCBacked {
 extension RollbackModuleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RollbackModuleRequest
   public static var typeName: String { "carillon.v1.RollbackModuleRequest" }
-  public static var rules: MessageRules { MessageRules(443) }
+  public static var rules: MessageRules { MessageRules(449) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rollback_module_request()
   }
@@ -1782,7 +1782,7 @@ extension RollbackModuleRequest: @unsafe ProtobufCBacked {
 extension DeleteModuleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteModuleRequest
   public static var typeName: String { "carillon.v1.DeleteModuleRequest" }
-  public static var rules: MessageRules { MessageRules(444) }
+  public static var rules: MessageRules { MessageRules(450) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_module_request()
   }
@@ -1819,7 +1819,7 @@ extension DeleteModuleRequest: @unsafe ProtobufCBacked {
 extension ValidateManifestRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ValidateManifestRequest
   public static var typeName: String { "carillon.v1.ValidateManifestRequest" }
-  public static var rules: MessageRules { MessageRules(445) }
+  public static var rules: MessageRules { MessageRules(451) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__validate_manifest_request()
   }
@@ -1856,7 +1856,7 @@ extension ValidateManifestRequest: @unsafe ProtobufCBacked {
 extension ValidateManifestResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ValidateManifestResponse
   public static var typeName: String { "carillon.v1.ValidateManifestResponse" }
-  public static var rules: MessageRules { MessageRules(446) }
+  public static var rules: MessageRules { MessageRules(452) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__validate_manifest_response()
   }
@@ -1898,7 +1898,7 @@ extension ValidateManifestResponse: @unsafe ProtobufCBacked {
 extension ValidateManifestResponse.Problem: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ValidateManifestResponse__Problem
   public static var typeName: String { "carillon.v1.ValidateManifestResponse.Problem" }
-  public static var rules: MessageRules { MessageRules(447) }
+  public static var rules: MessageRules { MessageRules(453) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__validate_manifest_response__problem()
   }
@@ -1945,7 +1945,7 @@ extension ValidateManifestResponse.Problem: @unsafe ProtobufCBacked {
 extension CallHookRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CallHookRequest
   public static var typeName: String { "carillon.v1.CallHookRequest" }
-  public static var rules: MessageRules { MessageRules(448) }
+  public static var rules: MessageRules { MessageRules(454) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__call_hook_request()
   }

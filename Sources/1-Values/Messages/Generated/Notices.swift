@@ -849,7 +849,7 @@ public struct DeleteSilenceRequest: WireMessage {
 extension NoticeSettings: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__NoticeSettings
   public static var typeName: String { "carillon.v1.NoticeSettings" }
-  public static var rules: MessageRules { MessageRules(449) }
+  public static var rules: MessageRules { MessageRules(455) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__notice_settings()
   }
@@ -975,7 +975,7 @@ extension NoticeSettings: @unsafe ProtobufCBacked {
 extension NoticeChannel: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__NoticeChannel
   public static var typeName: String { "carillon.v1.NoticeChannel" }
-  public static var rules: MessageRules { MessageRules(450) }
+  public static var rules: MessageRules { MessageRules(456) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__notice_channel()
   }
@@ -1109,7 +1109,7 @@ extension NoticeChannel: @unsafe ProtobufCBacked {
 extension JobNotice: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__JobNotice
   public static var typeName: String { "carillon.v1.JobNotice" }
-  public static var rules: MessageRules { MessageRules(451) }
+  public static var rules: MessageRules { MessageRules(457) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_notice()
   }
@@ -1244,7 +1244,7 @@ extension JobNotice: @unsafe ProtobufCBacked {
 extension NoticeIncident: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__NoticeIncident
   public static var typeName: String { "carillon.v1.NoticeIncident" }
-  public static var rules: MessageRules { MessageRules(452) }
+  public static var rules: MessageRules { MessageRules(458) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__notice_incident()
   }
@@ -1318,7 +1318,7 @@ extension NoticeIncident: @unsafe ProtobufCBacked {
 extension GetNoticeSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetNoticeSettingsRequest
   public static var typeName: String { "carillon.v1.GetNoticeSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(453) }
+  public static var rules: MessageRules { MessageRules(459) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_notice_settings_request()
   }
@@ -1347,7 +1347,7 @@ extension GetNoticeSettingsRequest: @unsafe ProtobufCBacked {
 extension UpdateNoticeSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateNoticeSettingsRequest
   public static var typeName: String { "carillon.v1.UpdateNoticeSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(454) }
+  public static var rules: MessageRules { MessageRules(460) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_notice_settings_request()
   }
@@ -1390,7 +1390,7 @@ extension UpdateNoticeSettingsRequest: @unsafe ProtobufCBacked {
 extension CreateNoticeChannelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateNoticeChannelRequest
   public static var typeName: String { "carillon.v1.CreateNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(455) }
+  public static var rules: MessageRules { MessageRules(461) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_notice_channel_request()
   }
@@ -1427,7 +1427,7 @@ extension CreateNoticeChannelRequest: @unsafe ProtobufCBacked {
 extension GetNoticeChannelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetNoticeChannelRequest
   public static var typeName: String { "carillon.v1.GetNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(456) }
+  public static var rules: MessageRules { MessageRules(462) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_notice_channel_request()
   }
@@ -1460,7 +1460,7 @@ extension GetNoticeChannelRequest: @unsafe ProtobufCBacked {
 extension ListNoticeChannelsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNoticeChannelsRequest
   public static var typeName: String { "carillon.v1.ListNoticeChannelsRequest" }
-  public static var rules: MessageRules { MessageRules(457) }
+  public static var rules: MessageRules { MessageRules(463) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notice_channels_request()
   }
@@ -1495,7 +1495,7 @@ extension ListNoticeChannelsRequest: @unsafe ProtobufCBacked {
 extension ListNoticeChannelsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNoticeChannelsResponse
   public static var typeName: String { "carillon.v1.ListNoticeChannelsResponse" }
-  public static var rules: MessageRules { MessageRules(458) }
+  public static var rules: MessageRules { MessageRules(464) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notice_channels_response()
   }
@@ -1535,7 +1535,7 @@ extension ListNoticeChannelsResponse: @unsafe ProtobufCBacked {
 extension UpdateNoticeChannelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateNoticeChannelRequest
   public static var typeName: String { "carillon.v1.UpdateNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(459) }
+  public static var rules: MessageRules { MessageRules(465) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_notice_channel_request()
   }
@@ -1578,7 +1578,7 @@ extension UpdateNoticeChannelRequest: @unsafe ProtobufCBacked {
 extension DeleteNoticeChannelRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteNoticeChannelRequest
   public static var typeName: String { "carillon.v1.DeleteNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(460) }
+  public static var rules: MessageRules { MessageRules(466) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_notice_channel_request()
   }
@@ -1615,7 +1615,7 @@ extension DeleteNoticeChannelRequest: @unsafe ProtobufCBacked {
 extension ListNoticesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNoticesRequest
   public static var typeName: String { "carillon.v1.ListNoticesRequest" }
-  public static var rules: MessageRules { MessageRules(461) }
+  public static var rules: MessageRules { MessageRules(467) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notices_request()
   }
@@ -1660,7 +1660,7 @@ extension ListNoticesRequest: @unsafe ProtobufCBacked {
 extension ListNoticesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListNoticesResponse
   public static var typeName: String { "carillon.v1.ListNoticesResponse" }
-  public static var rules: MessageRules { MessageRules(462) }
+  public static var rules: MessageRules { MessageRules(468) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notices_response()
   }
@@ -1700,7 +1700,7 @@ extension ListNoticesResponse: @unsafe ProtobufCBacked {
 extension DiscardNoticesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiscardNoticesRequest
   public static var typeName: String { "carillon.v1.DiscardNoticesRequest" }
-  public static var rules: MessageRules { MessageRules(463) }
+  public static var rules: MessageRules { MessageRules(469) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_notices_request()
   }
@@ -1735,7 +1735,7 @@ extension DiscardNoticesRequest: @unsafe ProtobufCBacked {
 extension DiscardNoticesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiscardNoticesResponse
   public static var typeName: String { "carillon.v1.DiscardNoticesResponse" }
-  public static var rules: MessageRules { MessageRules(464) }
+  public static var rules: MessageRules { MessageRules(470) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_notices_response()
   }
@@ -1766,7 +1766,7 @@ extension DiscardNoticesResponse: @unsafe ProtobufCBacked {
 extension TestNoticeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TestNoticeRequest
   public static var typeName: String { "carillon.v1.TestNoticeRequest" }
-  public static var rules: MessageRules { MessageRules(465) }
+  public static var rules: MessageRules { MessageRules(471) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__test_notice_request()
   }
@@ -1799,7 +1799,7 @@ extension TestNoticeRequest: @unsafe ProtobufCBacked {
 extension TestNoticeResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TestNoticeResponse
   public static var typeName: String { "carillon.v1.TestNoticeResponse" }
-  public static var rules: MessageRules { MessageRules(466) }
+  public static var rules: MessageRules { MessageRules(472) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__test_notice_response()
   }
@@ -1832,7 +1832,7 @@ extension TestNoticeResponse: @unsafe ProtobufCBacked {
 extension Incident: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Incident
   public static var typeName: String { "carillon.v1.Incident" }
-  public static var rules: MessageRules { MessageRules(467) }
+  public static var rules: MessageRules { MessageRules(473) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__incident()
   }
@@ -1914,7 +1914,7 @@ extension Incident: @unsafe ProtobufCBacked {
 extension Silence: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Silence
   public static var typeName: String { "carillon.v1.Silence" }
-  public static var rules: MessageRules { MessageRules(468) }
+  public static var rules: MessageRules { MessageRules(474) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__silence()
   }
@@ -1971,7 +1971,7 @@ extension Silence: @unsafe ProtobufCBacked {
 extension ListIncidentsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListIncidentsRequest
   public static var typeName: String { "carillon.v1.ListIncidentsRequest" }
-  public static var rules: MessageRules { MessageRules(469) }
+  public static var rules: MessageRules { MessageRules(475) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_incidents_request()
   }
@@ -2014,7 +2014,7 @@ extension ListIncidentsRequest: @unsafe ProtobufCBacked {
 extension ListIncidentsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListIncidentsResponse
   public static var typeName: String { "carillon.v1.ListIncidentsResponse" }
-  public static var rules: MessageRules { MessageRules(470) }
+  public static var rules: MessageRules { MessageRules(476) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_incidents_response()
   }
@@ -2054,7 +2054,7 @@ extension ListIncidentsResponse: @unsafe ProtobufCBacked {
 extension AcknowledgeIncidentRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AcknowledgeIncidentRequest
   public static var typeName: String { "carillon.v1.AcknowledgeIncidentRequest" }
-  public static var rules: MessageRules { MessageRules(471) }
+  public static var rules: MessageRules { MessageRules(477) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__acknowledge_incident_request()
   }
@@ -2093,7 +2093,7 @@ extension AcknowledgeIncidentRequest: @unsafe ProtobufCBacked {
 extension CreateSilenceRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateSilenceRequest
   public static var typeName: String { "carillon.v1.CreateSilenceRequest" }
-  public static var rules: MessageRules { MessageRules(472) }
+  public static var rules: MessageRules { MessageRules(478) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_silence_request()
   }
@@ -2130,7 +2130,7 @@ extension CreateSilenceRequest: @unsafe ProtobufCBacked {
 extension ListSilencesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSilencesRequest
   public static var typeName: String { "carillon.v1.ListSilencesRequest" }
-  public static var rules: MessageRules { MessageRules(473) }
+  public static var rules: MessageRules { MessageRules(479) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_silences_request()
   }
@@ -2173,7 +2173,7 @@ extension ListSilencesRequest: @unsafe ProtobufCBacked {
 extension ListSilencesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSilencesResponse
   public static var typeName: String { "carillon.v1.ListSilencesResponse" }
-  public static var rules: MessageRules { MessageRules(474) }
+  public static var rules: MessageRules { MessageRules(480) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_silences_response()
   }
@@ -2213,7 +2213,7 @@ extension ListSilencesResponse: @unsafe ProtobufCBacked {
 extension DeleteSilenceRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteSilenceRequest
   public static var typeName: String { "carillon.v1.DeleteSilenceRequest" }
-  public static var rules: MessageRules { MessageRules(475) }
+  public static var rules: MessageRules { MessageRules(481) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_silence_request()
   }

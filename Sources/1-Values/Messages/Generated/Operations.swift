@@ -202,10 +202,14 @@ public struct Operation: WireMessage {
   /// The first 100 runs of a backfill that did not complete, in the order of their scheduled times.
   public var failedRuns: [Operation.FailedRun] = []
   /// The part of a backfill's range whose runs were not started, because the backfill stopped early. A
-  /// backfill of this range resumes it.
+  /// backfill of this range, with the same `again` and `owed_only`, resumes it.
   public var remainingRange: TimeRange?
+  /// Whether a backfill also repeats the times that are done.
+  public var again: Bool = false
+  /// Whether a backfill runs only the times that are owed.
+  public var owedOnly: Bool = false
 
-  public init(id: String = "", kind: Operation.Kind = .unspecified, state: Operation.State = .unspecified, total: UInt64 = 0, done: UInt64 = 0, failed: UInt64 = 0, skipped: UInt64 = 0, description: String = "", error: ItemError? = nil, itemErrors: [ItemError] = [], version: UInt64 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, creator: String = "", endTime: Instant? = nil, estimate: TimeSpan? = nil, selection: Selection? = nil, subject: String = "", counting: Bool = false, cancelledBy: String = "", range: TimeRange? = nil, priority: UInt32 = 0, warnings: [String] = [], liveRuns: UInt64 = 0, failedRuns: [Operation.FailedRun] = [], remainingRange: TimeRange? = nil) {
+  public init(id: String = "", kind: Operation.Kind = .unspecified, state: Operation.State = .unspecified, total: UInt64 = 0, done: UInt64 = 0, failed: UInt64 = 0, skipped: UInt64 = 0, description: String = "", error: ItemError? = nil, itemErrors: [ItemError] = [], version: UInt64 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, creator: String = "", endTime: Instant? = nil, estimate: TimeSpan? = nil, selection: Selection? = nil, subject: String = "", counting: Bool = false, cancelledBy: String = "", range: TimeRange? = nil, priority: UInt32 = 0, warnings: [String] = [], liveRuns: UInt64 = 0, failedRuns: [Operation.FailedRun] = [], remainingRange: TimeRange? = nil, again: Bool = false, owedOnly: Bool = false) {
     self.id = id
     self.kind = kind
     self.state = state
@@ -232,6 +236,8 @@ public struct Operation: WireMessage {
     self.liveRuns = liveRuns
     self.failedRuns = failedRuns
     self.remainingRange = remainingRange
+    self.again = again
+    self.owedOnly = owedOnly
   }
 
   public init() {}
@@ -372,6 +378,8 @@ extension Operation: @unsafe ProtobufCBacked {
     if unsafe c.pointee.remaining_range != nil {
       self.remainingRange = try unsafe Reading.message(c.pointee.remaining_range, "remaining_range")
     }
+    self.again = unsafe c.pointee.again != 0
+    self.owedOnly = unsafe c.pointee.owed_only != 0
   }
 
   @inline(never)
@@ -438,6 +446,8 @@ extension Operation: @unsafe ProtobufCBacked {
     if let remainingRange {
       unsafe c.pointee.remaining_range = Writing.message(remainingRange)
     }
+    unsafe c.pointee.again = again ? 1 : 0
+    unsafe c.pointee.owed_only = owedOnly ? 1 : 0
   }
 }
 

@@ -641,7 +641,7 @@ public struct ListFreezesResponse: WireMessage {
 extension Queue: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Queue
   public static var typeName: String { "carillon.v1.Queue" }
-  public static var rules: MessageRules { MessageRules(239) }
+  public static var rules: MessageRules { MessageRules(245) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__queue()
   }
@@ -760,7 +760,7 @@ extension Queue: @unsafe ProtobufCBacked {
 extension Queue.FairnessWeight: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Queue__FairnessWeight
   public static var typeName: String { "carillon.v1.Queue.FairnessWeight" }
-  public static var rules: MessageRules { MessageRules(240) }
+  public static var rules: MessageRules { MessageRules(246) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__queue__fairness_weight()
   }
@@ -795,7 +795,7 @@ extension Queue.FairnessWeight: @unsafe ProtobufCBacked {
 extension Queue.Depth: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Queue__Depth
   public static var typeName: String { "carillon.v1.Queue.Depth" }
-  public static var rules: MessageRules { MessageRules(241) }
+  public static var rules: MessageRules { MessageRules(247) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__queue__depth()
   }
@@ -834,7 +834,7 @@ extension Queue.Depth: @unsafe ProtobufCBacked {
 extension GetQueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetQueueRequest
   public static var typeName: String { "carillon.v1.GetQueueRequest" }
-  public static var rules: MessageRules { MessageRules(242) }
+  public static var rules: MessageRules { MessageRules(248) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_queue_request()
   }
@@ -867,7 +867,7 @@ extension GetQueueRequest: @unsafe ProtobufCBacked {
 extension ListQueuesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListQueuesRequest
   public static var typeName: String { "carillon.v1.ListQueuesRequest" }
-  public static var rules: MessageRules { MessageRules(243) }
+  public static var rules: MessageRules { MessageRules(249) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_queues_request()
   }
@@ -910,7 +910,7 @@ extension ListQueuesRequest: @unsafe ProtobufCBacked {
 extension ListQueuesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListQueuesResponse
   public static var typeName: String { "carillon.v1.ListQueuesResponse" }
-  public static var rules: MessageRules { MessageRules(244) }
+  public static var rules: MessageRules { MessageRules(250) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_queues_response()
   }
@@ -963,7 +963,7 @@ extension ListQueuesResponse: @unsafe ProtobufCBacked {
 extension UpdateQueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateQueueRequest
   public static var typeName: String { "carillon.v1.UpdateQueueRequest" }
-  public static var rules: MessageRules { MessageRules(245) }
+  public static var rules: MessageRules { MessageRules(251) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_queue_request()
   }
@@ -1006,7 +1006,7 @@ extension UpdateQueueRequest: @unsafe ProtobufCBacked {
 extension PauseQueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PauseQueueRequest
   public static var typeName: String { "carillon.v1.PauseQueueRequest" }
-  public static var rules: MessageRules { MessageRules(246) }
+  public static var rules: MessageRules { MessageRules(252) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__pause_queue_request()
   }
@@ -1049,7 +1049,7 @@ extension PauseQueueRequest: @unsafe ProtobufCBacked {
 extension ResumeQueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResumeQueueRequest
   public static var typeName: String { "carillon.v1.ResumeQueueRequest" }
-  public static var rules: MessageRules { MessageRules(247) }
+  public static var rules: MessageRules { MessageRules(253) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resume_queue_request()
   }
@@ -1082,7 +1082,7 @@ extension ResumeQueueRequest: @unsafe ProtobufCBacked {
 extension PurgeQueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PurgeQueueRequest
   public static var typeName: String { "carillon.v1.PurgeQueueRequest" }
-  public static var rules: MessageRules { MessageRules(248) }
+  public static var rules: MessageRules { MessageRules(254) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__purge_queue_request()
   }
@@ -1121,7 +1121,7 @@ extension PurgeQueueRequest: @unsafe ProtobufCBacked {
 extension ReprioritizeQueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReprioritizeQueueRequest
   public static var typeName: String { "carillon.v1.ReprioritizeQueueRequest" }
-  public static var rules: MessageRules { MessageRules(249) }
+  public static var rules: MessageRules { MessageRules(255) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__reprioritize_queue_request()
   }
@@ -1162,7 +1162,7 @@ extension ReprioritizeQueueRequest: @unsafe ProtobufCBacked {
 extension Pool: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Pool
   public static var typeName: String { "carillon.v1.Pool" }
-  public static var rules: MessageRules { MessageRules(250) }
+  public static var rules: MessageRules { MessageRules(256) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__pool()
   }
@@ -1243,7 +1243,7 @@ extension Pool: @unsafe ProtobufCBacked {
 extension CreatePoolRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreatePoolRequest
   public static var typeName: String { "carillon.v1.CreatePoolRequest" }
-  public static var rules: MessageRules { MessageRules(251) }
+  public static var rules: MessageRules { MessageRules(257) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_pool_request()
   }
@@ -1280,7 +1280,7 @@ extension CreatePoolRequest: @unsafe ProtobufCBacked {
 extension GetPoolRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetPoolRequest
   public static var typeName: String { "carillon.v1.GetPoolRequest" }
-  public static var rules: MessageRules { MessageRules(252) }
+  public static var rules: MessageRules { MessageRules(258) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_pool_request()
   }
@@ -1313,7 +1313,7 @@ extension GetPoolRequest: @unsafe ProtobufCBacked {
 extension ListPoolsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListPoolsRequest
   public static var typeName: String { "carillon.v1.ListPoolsRequest" }
-  public static var rules: MessageRules { MessageRules(253) }
+  public static var rules: MessageRules { MessageRules(259) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_pools_request()
   }
@@ -1356,7 +1356,7 @@ extension ListPoolsRequest: @unsafe ProtobufCBacked {
 extension ListPoolsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListPoolsResponse
   public static var typeName: String { "carillon.v1.ListPoolsResponse" }
-  public static var rules: MessageRules { MessageRules(254) }
+  public static var rules: MessageRules { MessageRules(260) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_pools_response()
   }
@@ -1396,7 +1396,7 @@ extension ListPoolsResponse: @unsafe ProtobufCBacked {
 extension UpdatePoolRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdatePoolRequest
   public static var typeName: String { "carillon.v1.UpdatePoolRequest" }
-  public static var rules: MessageRules { MessageRules(255) }
+  public static var rules: MessageRules { MessageRules(261) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_pool_request()
   }
@@ -1439,7 +1439,7 @@ extension UpdatePoolRequest: @unsafe ProtobufCBacked {
 extension DeletePoolRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeletePoolRequest
   public static var typeName: String { "carillon.v1.DeletePoolRequest" }
-  public static var rules: MessageRules { MessageRules(256) }
+  public static var rules: MessageRules { MessageRules(262) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_pool_request()
   }
@@ -1476,7 +1476,7 @@ extension DeletePoolRequest: @unsafe ProtobufCBacked {
 extension HoldRecord: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__HoldRecord
   public static var typeName: String { "carillon.v1.HoldRecord" }
-  public static var rules: MessageRules { MessageRules(257) }
+  public static var rules: MessageRules { MessageRules(263) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__hold_record()
   }
@@ -1535,7 +1535,7 @@ extension HoldRecord: @unsafe ProtobufCBacked {
 extension ListHoldsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListHoldsRequest
   public static var typeName: String { "carillon.v1.ListHoldsRequest" }
-  public static var rules: MessageRules { MessageRules(258) }
+  public static var rules: MessageRules { MessageRules(264) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_holds_request()
   }
@@ -1574,7 +1574,7 @@ extension ListHoldsRequest: @unsafe ProtobufCBacked {
 extension ListHoldsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListHoldsResponse
   public static var typeName: String { "carillon.v1.ListHoldsResponse" }
-  public static var rules: MessageRules { MessageRules(259) }
+  public static var rules: MessageRules { MessageRules(265) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_holds_response()
   }
@@ -1614,7 +1614,7 @@ extension ListHoldsResponse: @unsafe ProtobufCBacked {
 extension ReleaseHoldRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseHoldRequest
   public static var typeName: String { "carillon.v1.ReleaseHoldRequest" }
-  public static var rules: MessageRules { MessageRules(260) }
+  public static var rules: MessageRules { MessageRules(266) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_hold_request()
   }
@@ -1647,7 +1647,7 @@ extension ReleaseHoldRequest: @unsafe ProtobufCBacked {
 extension FreezeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FreezeRequest
   public static var typeName: String { "carillon.v1.FreezeRequest" }
-  public static var rules: MessageRules { MessageRules(261) }
+  public static var rules: MessageRules { MessageRules(267) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__freeze_request()
   }
@@ -1694,7 +1694,7 @@ extension FreezeRequest: @unsafe ProtobufCBacked {
 extension FreezeRecord: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FreezeRecord
   public static var typeName: String { "carillon.v1.FreezeRecord" }
-  public static var rules: MessageRules { MessageRules(262) }
+  public static var rules: MessageRules { MessageRules(268) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__freeze_record()
   }
@@ -1753,7 +1753,7 @@ extension FreezeRecord: @unsafe ProtobufCBacked {
 extension UnfreezeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UnfreezeRequest
   public static var typeName: String { "carillon.v1.UnfreezeRequest" }
-  public static var rules: MessageRules { MessageRules(263) }
+  public static var rules: MessageRules { MessageRules(269) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__unfreeze_request()
   }
@@ -1788,7 +1788,7 @@ extension UnfreezeRequest: @unsafe ProtobufCBacked {
 extension ListFreezesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListFreezesRequest
   public static var typeName: String { "carillon.v1.ListFreezesRequest" }
-  public static var rules: MessageRules { MessageRules(264) }
+  public static var rules: MessageRules { MessageRules(270) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_freezes_request()
   }
@@ -1825,7 +1825,7 @@ extension ListFreezesRequest: @unsafe ProtobufCBacked {
 extension ListFreezesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListFreezesResponse
   public static var typeName: String { "carillon.v1.ListFreezesResponse" }
-  public static var rules: MessageRules { MessageRules(265) }
+  public static var rules: MessageRules { MessageRules(271) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_freezes_response()
   }

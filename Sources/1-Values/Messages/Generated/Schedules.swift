@@ -12,11 +12,12 @@ public struct Schedule: WireMessage {
     case unspecified
     /// Start the new run alongside the others.
     case allow
-    /// Skip the new run. This is the default.
+    /// Skip the new run. This is the default. With the catch-up policy EACH, the run waits instead. A run
+    /// that has not started yet takes over the new time, and its own time is skipped.
     case skip
-    /// Start the new run when the others have ended. While it waits, later runs are skipped.
+    /// Start the new run when the others have ended. While it waits, a later time replaces it.
     case bufferOne
-    /// Start all runs one after the other. Runs beyond `buffer_limit` are skipped.
+    /// Start all runs one after the other. This implies the catch-up policy EACH, unless that is NOTHING.
     case bufferAll
     /// Cancel the schedule's live executions, and start the new run when all others have ended.
     case cancelOther
@@ -67,12 +68,12 @@ public struct Schedule: WireMessage {
     public static let allCases: [Self] = [.unspecified, .allow, .skip, .bufferOne, .bufferAll, .cancelOther, .terminateOther]
   }
 
-  /// What happens to scheduled runs that were missed, for example during an outage.
+  /// Which scheduled times must run, even if an outage, a drain or an earlier run has delayed them.
   public enum CatchUp: WireEnum {
     case unspecified
-    /// Start one run in place of all missed runs. This is the default.
+    /// Only the newest time. One run replaces all missed and failed ones. This is the default.
     case latest
-    /// Start each missed run, oldest first.
+    /// Every time, oldest first. A missed or failed time is owed until it is done or dismissed.
     case each
     /// Start none of the missed runs.
     case nothing
@@ -138,7 +139,7 @@ public struct Schedule: WireMessage {
   /// What happens at a scheduled time while an earlier run of the schedule, or another run of the job with
   /// the same payload, is in progress. The default is SKIP.
   public var overlap: Schedule.Overlap = .unspecified
-  /// Which missed runs are started late. The default is LATEST.
+  /// Which missed or failed times are owed. The default is LATEST.
   public var catchUp: Schedule.CatchUp = .unspecified
   /// The input of each execution.
   public var payload: Bytes = []
@@ -170,13 +171,14 @@ public struct Schedule: WireMessage {
   /// Shifts every scheduled time by the same offset, which is less than this duration (at most 24
   /// hours). The offset is derived from the schedule's ID, so it never changes.
   public var spread: TimeSpan?
-  /// The maximum number of buffered runs with the overlap policy BUFFER_ALL. The default is 1,000.
+  /// The maximum number of times that wait for their turn with the catch-up policy EACH. Further times are
+  /// owed, but need a backfill. The default is 1,000.
   public var bufferLimit: UInt32 = 0
-  /// Missed runs that are older than this are never started. The default is the cluster's setting,
-  /// initially 24 hours.
+  /// After an outage of the cluster, only a backfill starts the times that are older than this. The default
+  /// is the cluster's setting, initially 24 hours.
   public var catchUpWindow: TimeSpan?
-  /// The maximum number of missed runs that the catch-up policy EACH starts, at most 200. The default is
-  /// 100.
+  /// The maximum number of runs that the catch-up policy EACH starts after an outage or a freeze, at most
+  /// 200. The default is 100.
   public var catchUpLimit: UInt32 = 0
   /// How late the cluster may process a scheduled run before the run counts as missed. The default is
   /// the cluster's setting, initially 60 seconds.
@@ -223,8 +225,12 @@ public struct Schedule: WireMessage {
   /// Output only. The principals that last chose the schedule's times and its payload. They are the
   /// requesters of its runs. Authors are recorded only while access control is enabled.
   public var authors: [String] = []
+  /// Output only. The number of times that the schedule owes. ListScheduledTimes names them.
+  public var owedTimes: UInt64 = 0
+  /// Output only. Whether an upgrade has chosen `catch_up`. A definition that omits the field keeps it.
+  public var catchUpByUpgrade: Bool = false
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, job: String = "", timing: Timing? = nil, zone: String = "", enabled: Bool? = nil, overlap: Schedule.Overlap = .unspecified, catchUp: Schedule.CatchUp = .unspecified, payload: Bytes = [], contentType: String = "", description: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", startTime: Instant? = nil, endTime: Instant? = nil, maxRuns: UInt64 = 0, exclusions: [ExclusionWindow] = [], calendars: [String] = [], jitter: TimeSpan? = nil, spread: TimeSpan? = nil, bufferLimit: UInt32 = 0, catchUpWindow: TimeSpan? = nil, catchUpLimit: UInt32 = 0, lateness: TimeSpan? = nil, pauseOnFailure: Bool = false, queue: String = "", priority: UInt32 = 0, pause: Pause? = nil, nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastExecution: String = "", runs: UInt64 = 0, skips: UInt64 = 0, missed: UInt64 = 0, buffered: UInt32 = 0, skippedTimes: [Instant] = [], skipNext: UInt32 = 0, toBeComputed: Bool = false, warnings: [String] = [], liveExecutions: UInt32 = 0, nextRunSkipped: Bool = false, authors: [String] = []) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, job: String = "", timing: Timing? = nil, zone: String = "", enabled: Bool? = nil, overlap: Schedule.Overlap = .unspecified, catchUp: Schedule.CatchUp = .unspecified, payload: Bytes = [], contentType: String = "", description: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", startTime: Instant? = nil, endTime: Instant? = nil, maxRuns: UInt64 = 0, exclusions: [ExclusionWindow] = [], calendars: [String] = [], jitter: TimeSpan? = nil, spread: TimeSpan? = nil, bufferLimit: UInt32 = 0, catchUpWindow: TimeSpan? = nil, catchUpLimit: UInt32 = 0, lateness: TimeSpan? = nil, pauseOnFailure: Bool = false, queue: String = "", priority: UInt32 = 0, pause: Pause? = nil, nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastExecution: String = "", runs: UInt64 = 0, skips: UInt64 = 0, missed: UInt64 = 0, buffered: UInt32 = 0, skippedTimes: [Instant] = [], skipNext: UInt32 = 0, toBeComputed: Bool = false, warnings: [String] = [], liveExecutions: UInt32 = 0, nextRunSkipped: Bool = false, authors: [String] = [], owedTimes: UInt64 = 0, catchUpByUpgrade: Bool = false) {
     self.name = name
     self.id = id
     self.version = version
@@ -269,6 +275,8 @@ public struct Schedule: WireMessage {
     self.liveExecutions = liveExecutions
     self.nextRunSkipped = nextRunSkipped
     self.authors = authors
+    self.owedTimes = owedTimes
+    self.catchUpByUpgrade = catchUpByUpgrade
     self.pauseBox = pause.map { Box($0) }
   }
 
@@ -542,11 +550,14 @@ public struct TriggerScheduleResponse: WireMessage {
   public var skipped: Bool = false
   /// The reason why the run was skipped, such as `OVERLAP`.
   public var reason: String = ""
+  /// The owed time for which the execution runs, if there is one.
+  public var dueTime: Instant?
 
-  public init(execution: String = "", skipped: Bool = false, reason: String = "") {
+  public init(execution: String = "", skipped: Bool = false, reason: String = "", dueTime: Instant? = nil) {
     self.execution = execution
     self.skipped = skipped
     self.reason = reason
+    self.dueTime = dueTime
   }
 
   public init() {}
@@ -703,8 +714,13 @@ public struct BackfillScheduleRequest: WireMessage {
   /// If true, the backfill starts no more runs after one has ended without completing. A schedule's
   /// `pause_on_failure` has the same effect.
   public var stopOnFailure: Bool = false
+  /// If true, every time in the range runs from the beginning, even if it is done, dismissed or skipped on
+  /// request, or if its state is no longer known.
+  public var again: Bool = false
+  /// If true, only the times that the schedule owes are run, and `range` is optional.
+  public var owedOnly: Bool = false
 
-  public init(schedule: String = "", range: TimeRange? = nil, overlap: Schedule.Overlap = .unspecified, rate: RateLimit? = nil, validateOnly: Bool = false, skip: String = "", stopOnFailure: Bool = false) {
+  public init(schedule: String = "", range: TimeRange? = nil, overlap: Schedule.Overlap = .unspecified, rate: RateLimit? = nil, validateOnly: Bool = false, skip: String = "", stopOnFailure: Bool = false, again: Bool = false, owedOnly: Bool = false) {
     self.schedule = schedule
     self.range = range
     self.overlap = overlap
@@ -712,6 +728,8 @@ public struct BackfillScheduleRequest: WireMessage {
     self.validateOnly = validateOnly
     self.skip = skip
     self.stopOnFailure = stopOnFailure
+    self.again = again
+    self.owedOnly = owedOnly
   }
 
   public init() {}
@@ -930,6 +948,210 @@ public struct ListSkipsResponse: WireMessage {
   public init(skips: [Skip] = [], nextPageToken: String = "") {
     self.skips = skips
     self.nextPageToken = nextPageToken
+  }
+
+  public init() {}
+}
+
+/// Consecutive times of a schedule that have the same state for the same reason.
+public struct ScheduledTimes: WireMessage {
+  /// What has become of a scheduled time.
+  public enum State: WireEnum {
+    case unspecified
+    /// Its run is waiting or running.
+    case open
+    /// Its run has completed.
+    case done
+    /// Its last run has failed, timed out, expired or been cancelled.
+    case failed
+    /// It should have run, but no run was created.
+    case missed
+    /// It was not meant to run.
+    case skipped
+    /// It had failed or was missed, and somebody has decided that it is not needed.
+    case dismissed
+    /// A value that this build does not know. It is preserved when encoding.
+    case unrecognized(Int32)
+
+    public init(rawValue: Int32) {
+      switch rawValue {
+      case 0: self = .unspecified
+      case 1: self = .open
+      case 2: self = .done
+      case 3: self = .failed
+      case 4: self = .missed
+      case 5: self = .skipped
+      case 6: self = .dismissed
+      default: self = .unrecognized(rawValue)
+      }
+    }
+
+    public var rawValue: Int32 {
+      switch self {
+      case .unspecified: 0
+      case .open: 1
+      case .done: 2
+      case .failed: 3
+      case .missed: 4
+      case .skipped: 5
+      case .dismissed: 6
+      case .unrecognized(let value): value
+      }
+    }
+
+    public var protoName: String? {
+      switch self {
+      case .unspecified: "STATE_UNSPECIFIED"
+      case .open: "OPEN"
+      case .done: "DONE"
+      case .failed: "FAILED"
+      case .missed: "MISSED"
+      case .skipped: "SKIPPED"
+      case .dismissed: "DISMISSED"
+      case .unrecognized: nil
+      }
+    }
+
+    public static let allCases: [Self] = [.unspecified, .open, .done, .failed, .missed, .skipped, .dismissed]
+  }
+
+  /// The oldest of the times.
+  public var firstTime: Instant?
+  /// The newest of the times.
+  public var lastTime: Instant?
+  /// The number of times.
+  public var count: UInt64 = 0
+  /// The state of the times.
+  public var state: ScheduledTimes.State = .unspecified
+  /// The name of the state in which the run has failed, such as `TIMEOUT`, or the name of the `Skip.Reason`
+  /// for which there was no run.
+  public var reason: String = ""
+  /// The ID of the run of an open or failed time. An open time that waits for its turn has none yet.
+  public var execution: String = ""
+  /// Whether the times are still owed.
+  public var owed: Bool = false
+  /// Whether the times start by themselves when it is their turn.
+  public var queued: Bool = false
+  /// `first_time` in RFC 3339 with the schedule's offset from UTC, as in `CARILLON_DUE`.
+  public var localFirst: String = ""
+  /// `last_time` in the same form.
+  public var localLast: String = ""
+
+  public init(firstTime: Instant? = nil, lastTime: Instant? = nil, count: UInt64 = 0, state: ScheduledTimes.State = .unspecified, reason: String = "", execution: String = "", owed: Bool = false, queued: Bool = false, localFirst: String = "", localLast: String = "") {
+    self.firstTime = firstTime
+    self.lastTime = lastTime
+    self.count = count
+    self.state = state
+    self.reason = reason
+    self.execution = execution
+    self.owed = owed
+    self.queued = queued
+    self.localFirst = localFirst
+    self.localLast = localLast
+  }
+
+  public init() {}
+}
+
+public struct ListScheduledTimesRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
+  public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
+  public var pageToken: String = ""
+  /// The schedule, given by ID, by `job/name`, or by name alone if that is unique. Required.
+  public var schedule: String = ""
+  /// Lists only the times in this period.
+  public var range: TimeRange?
+  /// Lists only the times that have one of these states.
+  public var states: [ScheduledTimes.State] = []
+  /// If true, lists only the times that are owed.
+  public var owedOnly: Bool = false
+  /// A month in the schedule's time zone, such as `2027-03`, whose days the response summarizes.
+  public var month: String = ""
+
+  public init(pageSize: UInt32 = 0, pageToken: String = "", schedule: String = "", range: TimeRange? = nil, states: [ScheduledTimes.State] = [], owedOnly: Bool = false, month: String = "") {
+    self.pageSize = pageSize
+    self.pageToken = pageToken
+    self.schedule = schedule
+    self.range = range
+    self.states = states
+    self.owedOnly = owedOnly
+    self.month = month
+  }
+
+  public init() {}
+}
+
+public struct ListScheduledTimesResponse: WireMessage {
+  /// The times of one day in the schedule's time zone.
+  public struct Day: WireMessage {
+    /// The date, such as `2027-03-28`.
+    public var date: String = ""
+    /// The period that the day covers.
+    public var range: TimeRange?
+    /// The worst state among the day's times. Owed times rank first, and then the order is FAILED, MISSED,
+    /// OPEN, DISMISSED, SKIPPED and DONE. It is absent if no time is recorded.
+    public var state: ScheduledTimes.State = .unspecified
+    /// The number of the day's times.
+    public var count: UInt64 = 0
+    /// The number of those that are owed.
+    public var owed: UInt64 = 0
+
+    public init(date: String = "", range: TimeRange? = nil, state: ScheduledTimes.State = .unspecified, count: UInt64 = 0, owed: UInt64 = 0) {
+      self.date = date
+      self.range = range
+      self.state = state
+      self.count = count
+      self.owed = owed
+    }
+
+    public init() {}
+  }
+
+  /// The ranges in this page.
+  public var times: [ScheduledTimes] = []
+  /// The token for the next page. It is empty on the last page.
+  public var nextPageToken: String = ""
+  /// Every day of the request's `month`.
+  public var days: [ListScheduledTimesResponse.Day] = []
+  /// The periods in which times may have run without being listed, because their states were forgotten or
+  /// the schedule had other times then. A backfill runs such times only with `again`.
+  public var unknown: [TimeRange] = []
+
+  public init(times: [ScheduledTimes] = [], nextPageToken: String = "", days: [ListScheduledTimesResponse.Day] = [], unknown: [TimeRange] = []) {
+    self.times = times
+    self.nextPageToken = nextPageToken
+    self.days = days
+    self.unknown = unknown
+  }
+
+  public init() {}
+}
+
+public struct DismissScheduledTimesRequest: WireMessage {
+  /// The schedule, given by ID, by `job/name`, or by name alone if that is unique.
+  public var schedule: String = ""
+  /// The period whose failed and missed times are dismissed. Its end is required, so that the request does
+  /// not cover a failure that nobody has seen yet.
+  public var range: TimeRange?
+  /// If true, the times are counted but nothing is changed.
+  public var validateOnly: Bool = false
+
+  public init(schedule: String = "", range: TimeRange? = nil, validateOnly: Bool = false) {
+    self.schedule = schedule
+    self.range = range
+    self.validateOnly = validateOnly
+  }
+
+  public init() {}
+}
+
+public struct DismissScheduledTimesResponse: WireMessage {
+  /// The number of times that were dismissed.
+  public var count: UInt64 = 0
+
+  public init(count: UInt64 = 0) {
+    self.count = count
   }
 
   public init() {}
@@ -1169,6 +1391,8 @@ extension Schedule: @unsafe ProtobufCBacked {
     if unsafe c.pointee.n_authors > 0 {
       self.authors = try unsafe Reading.texts(c.pointee.n_authors, c.pointee.authors, "authors")
     }
+    self.owedTimes = unsafe c.pointee.owed_times
+    self.catchUpByUpgrade = unsafe c.pointee.catch_up_by_upgrade != 0
   }
 
   @inline(never)
@@ -1297,6 +1521,8 @@ extension Schedule: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_authors = authors.count
       unsafe c.pointee.authors = Writing.all(authors)
     }
+    unsafe c.pointee.owed_times = owedTimes
+    unsafe c.pointee.catch_up_by_upgrade = catchUpByUpgrade ? 1 : 0
   }
 }
 
@@ -1777,6 +2003,7 @@ extension TriggerScheduleResponse: @unsafe ProtobufCBacked {
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
     self.skipped = unsafe c.pointee.skipped != 0
     if unsafe c.pointee.reason.len > 0 { self.reason = try unsafe Reading.text(c.pointee.reason, "reason") }
+    if unsafe c.pointee.due_time != nil { self.dueTime = try unsafe Reading.instant(c.pointee.due_time, "due_time") }
   }
 
   @inline(never)
@@ -1788,6 +2015,9 @@ extension TriggerScheduleResponse: @unsafe ProtobufCBacked {
     unsafe c.pointee.skipped = skipped ? 1 : 0
     if !reason.isEmpty {
       unsafe c.pointee.reason = Writing.bytes(reason)
+    }
+    if let dueTime {
+      unsafe c.pointee.due_time = Writing.instant(dueTime)
     }
   }
 }
@@ -2010,6 +2240,8 @@ extension BackfillScheduleRequest: @unsafe ProtobufCBacked {
     self.validateOnly = unsafe c.pointee.validate_only != 0
     if unsafe c.pointee.skip.len > 0 { self.skip = try unsafe Reading.text(c.pointee.skip, "skip") }
     self.stopOnFailure = unsafe c.pointee.stop_on_failure != 0
+    self.again = unsafe c.pointee.again != 0
+    self.owedOnly = unsafe c.pointee.owed_only != 0
   }
 
   @inline(never)
@@ -2030,6 +2262,8 @@ extension BackfillScheduleRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.skip = Writing.bytes(skip)
     }
     unsafe c.pointee.stop_on_failure = stopOnFailure ? 1 : 0
+    unsafe c.pointee.again = again ? 1 : 0
+    unsafe c.pointee.owed_only = owedOnly ? 1 : 0
   }
 }
 
@@ -2318,10 +2552,300 @@ extension ListSkipsResponse: @unsafe ProtobufCBacked {
   }
 }
 
+extension ScheduledTimes: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ScheduledTimes
+  public static var typeName: String { "carillon.v1.ScheduledTimes" }
+  public static var rules: MessageRules { MessageRules(122) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__scheduled_times()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.first_time != nil { self.firstTime = try unsafe Reading.instant(c.pointee.first_time, "first_time") }
+    if unsafe c.pointee.last_time != nil { self.lastTime = try unsafe Reading.instant(c.pointee.last_time, "last_time") }
+    self.count = unsafe c.pointee.count
+    self.state = ScheduledTimes.State(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.state.rawValue))
+    if unsafe c.pointee.reason.len > 0 { self.reason = try unsafe Reading.text(c.pointee.reason, "reason") }
+    if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
+    self.owed = unsafe c.pointee.owed != 0
+    self.queued = unsafe c.pointee.queued != 0
+    if unsafe c.pointee.local_first.len > 0 { self.localFirst = try unsafe Reading.text(c.pointee.local_first, "local_first") }
+    if unsafe c.pointee.local_last.len > 0 { self.localLast = try unsafe Reading.text(c.pointee.local_last, "local_last") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__scheduled_times__init(c)
+    if let firstTime {
+      unsafe c.pointee.first_time = Writing.instant(firstTime)
+    }
+    if let lastTime {
+      unsafe c.pointee.last_time = Writing.instant(lastTime)
+    }
+    unsafe c.pointee.count = count
+    unsafe c.pointee.state = .init(rawValue: .init(truncatingIfNeeded: state.rawValue))
+    if !reason.isEmpty {
+      unsafe c.pointee.reason = Writing.bytes(reason)
+    }
+    if !execution.isEmpty {
+      unsafe c.pointee.execution = Writing.bytes(execution)
+    }
+    unsafe c.pointee.owed = owed ? 1 : 0
+    unsafe c.pointee.queued = queued ? 1 : 0
+    if !localFirst.isEmpty {
+      unsafe c.pointee.local_first = Writing.bytes(localFirst)
+    }
+    if !localLast.isEmpty {
+      unsafe c.pointee.local_last = Writing.bytes(localLast)
+    }
+  }
+}
+
+extension ListScheduledTimesRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ListScheduledTimesRequest
+  public static var typeName: String { "carillon.v1.ListScheduledTimesRequest" }
+  public static var rules: MessageRules { MessageRules(123) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__list_scheduled_times_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.pageSize = unsafe c.pointee.page_size
+    if unsafe c.pointee.page_token.len > 0 { self.pageToken = try unsafe Reading.text(c.pointee.page_token, "page_token") }
+    if unsafe c.pointee.schedule.len > 0 { self.schedule = try unsafe Reading.text(c.pointee.schedule, "schedule") }
+    if unsafe c.pointee.range != nil {
+      self.range = try unsafe Reading.message(c.pointee.range, "range")
+    }
+    if unsafe c.pointee.n_states > 0 {
+      self.states = unsafe Reading.enums(c.pointee.n_states) { place in unsafe Int32(truncatingIfNeeded: c.pointee.states[place].rawValue) }
+    }
+    self.owedOnly = unsafe c.pointee.owed_only != 0
+    if unsafe c.pointee.month.len > 0 { self.month = try unsafe Reading.text(c.pointee.month, "month") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__list_scheduled_times_request__init(c)
+    unsafe c.pointee.page_size = pageSize
+    if !pageToken.isEmpty {
+      unsafe c.pointee.page_token = Writing.bytes(pageToken)
+    }
+    if !schedule.isEmpty {
+      unsafe c.pointee.schedule = Writing.bytes(schedule)
+    }
+    if let range {
+      unsafe c.pointee.range = Writing.message(range)
+    }
+    if !states.isEmpty {
+      unsafe c.pointee.n_states = states.count
+      unsafe c.pointee.states = Writing.enums(states) { .init(rawValue: .init(truncatingIfNeeded: $0)) }
+    }
+    unsafe c.pointee.owed_only = owedOnly ? 1 : 0
+    if !month.isEmpty {
+      unsafe c.pointee.month = Writing.bytes(month)
+    }
+  }
+}
+
+extension ListScheduledTimesResponse: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ListScheduledTimesResponse
+  public static var typeName: String { "carillon.v1.ListScheduledTimesResponse" }
+  public static var rules: MessageRules { MessageRules(124) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__list_scheduled_times_response()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.n_times > 0 {
+      self.times = try unsafe Reading.messages(c.pointee.n_times, c.pointee.times, "times")
+    }
+    if unsafe c.pointee.next_page_token.len > 0 { self.nextPageToken = try unsafe Reading.text(c.pointee.next_page_token, "next_page_token") }
+    if unsafe c.pointee.n_days > 0 {
+      self.days = try unsafe Reading.messages(c.pointee.n_days, c.pointee.days, "days")
+    }
+    if unsafe c.pointee.n_unknown > 0 {
+      self.unknown = try unsafe Reading.messages(c.pointee.n_unknown, c.pointee.unknown, "unknown")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__list_scheduled_times_response__init(c)
+    if !times.isEmpty {
+      unsafe c.pointee.n_times = times.count
+      unsafe c.pointee.times = Writing.messages(times)
+    }
+    if !nextPageToken.isEmpty {
+      unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
+    }
+    if !days.isEmpty {
+      unsafe c.pointee.n_days = days.count
+      unsafe c.pointee.days = Writing.messages(days)
+    }
+    if !unknown.isEmpty {
+      unsafe c.pointee.n_unknown = unknown.count
+      unsafe c.pointee.unknown = Writing.messages(unknown)
+    }
+  }
+}
+
+extension ListScheduledTimesResponse.Day: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ListScheduledTimesResponse__Day
+  public static var typeName: String { "carillon.v1.ListScheduledTimesResponse.Day" }
+  public static var rules: MessageRules { MessageRules(125) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__list_scheduled_times_response__day()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.date.len > 0 { self.date = try unsafe Reading.text(c.pointee.date, "date") }
+    if unsafe c.pointee.range != nil {
+      self.range = try unsafe Reading.message(c.pointee.range, "range")
+    }
+    self.state = ScheduledTimes.State(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.state.rawValue))
+    self.count = unsafe c.pointee.count
+    self.owed = unsafe c.pointee.owed
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__list_scheduled_times_response__day__init(c)
+    if !date.isEmpty {
+      unsafe c.pointee.date = Writing.bytes(date)
+    }
+    if let range {
+      unsafe c.pointee.range = Writing.message(range)
+    }
+    unsafe c.pointee.state = .init(rawValue: .init(truncatingIfNeeded: state.rawValue))
+    unsafe c.pointee.count = count
+    unsafe c.pointee.owed = owed
+  }
+}
+
+extension DismissScheduledTimesRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__DismissScheduledTimesRequest
+  public static var typeName: String { "carillon.v1.DismissScheduledTimesRequest" }
+  public static var rules: MessageRules { MessageRules(126) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__dismiss_scheduled_times_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.schedule.len > 0 { self.schedule = try unsafe Reading.text(c.pointee.schedule, "schedule") }
+    if unsafe c.pointee.range != nil {
+      self.range = try unsafe Reading.message(c.pointee.range, "range")
+    }
+    self.validateOnly = unsafe c.pointee.validate_only != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__dismiss_scheduled_times_request__init(c)
+    if !schedule.isEmpty {
+      unsafe c.pointee.schedule = Writing.bytes(schedule)
+    }
+    if let range {
+      unsafe c.pointee.range = Writing.message(range)
+    }
+    unsafe c.pointee.validate_only = validateOnly ? 1 : 0
+  }
+}
+
+extension DismissScheduledTimesResponse: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__DismissScheduledTimesResponse
+  public static var typeName: String { "carillon.v1.DismissScheduledTimesResponse" }
+  public static var rules: MessageRules { MessageRules(127) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__dismiss_scheduled_times_response()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.count = unsafe c.pointee.count
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__dismiss_scheduled_times_response__init(c)
+    unsafe c.pointee.count = count
+  }
+}
+
 extension Calendar: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Calendar
   public static var typeName: String { "carillon.v1.Calendar" }
-  public static var rules: MessageRules { MessageRules(122) }
+  public static var rules: MessageRules { MessageRules(128) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__calendar()
   }
@@ -2412,7 +2936,7 @@ extension Calendar: @unsafe ProtobufCBacked {
 extension CreateCalendarRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateCalendarRequest
   public static var typeName: String { "carillon.v1.CreateCalendarRequest" }
-  public static var rules: MessageRules { MessageRules(123) }
+  public static var rules: MessageRules { MessageRules(129) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_calendar_request()
   }
@@ -2449,7 +2973,7 @@ extension CreateCalendarRequest: @unsafe ProtobufCBacked {
 extension GetCalendarRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetCalendarRequest
   public static var typeName: String { "carillon.v1.GetCalendarRequest" }
-  public static var rules: MessageRules { MessageRules(124) }
+  public static var rules: MessageRules { MessageRules(130) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_calendar_request()
   }
@@ -2482,7 +3006,7 @@ extension GetCalendarRequest: @unsafe ProtobufCBacked {
 extension ListCalendarsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListCalendarsRequest
   public static var typeName: String { "carillon.v1.ListCalendarsRequest" }
-  public static var rules: MessageRules { MessageRules(125) }
+  public static var rules: MessageRules { MessageRules(131) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_calendars_request()
   }
@@ -2525,7 +3049,7 @@ extension ListCalendarsRequest: @unsafe ProtobufCBacked {
 extension ListCalendarsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListCalendarsResponse
   public static var typeName: String { "carillon.v1.ListCalendarsResponse" }
-  public static var rules: MessageRules { MessageRules(126) }
+  public static var rules: MessageRules { MessageRules(132) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_calendars_response()
   }
@@ -2565,7 +3089,7 @@ extension ListCalendarsResponse: @unsafe ProtobufCBacked {
 extension UpdateCalendarRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateCalendarRequest
   public static var typeName: String { "carillon.v1.UpdateCalendarRequest" }
-  public static var rules: MessageRules { MessageRules(127) }
+  public static var rules: MessageRules { MessageRules(133) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_calendar_request()
   }
@@ -2608,7 +3132,7 @@ extension UpdateCalendarRequest: @unsafe ProtobufCBacked {
 extension DeleteCalendarRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteCalendarRequest
   public static var typeName: String { "carillon.v1.DeleteCalendarRequest" }
-  public static var rules: MessageRules { MessageRules(128) }
+  public static var rules: MessageRules { MessageRules(134) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_calendar_request()
   }

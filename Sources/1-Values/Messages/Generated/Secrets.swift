@@ -327,7 +327,7 @@ public struct ResolveSecretsResponse: WireMessage {
 extension Secret: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Secret
   public static var typeName: String { "carillon.v1.Secret" }
-  public static var rules: MessageRules { MessageRules(476) }
+  public static var rules: MessageRules { MessageRules(482) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__secret()
   }
@@ -430,7 +430,7 @@ extension Secret: @unsafe ProtobufCBacked {
 extension CreateSecretRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateSecretRequest
   public static var typeName: String { "carillon.v1.CreateSecretRequest" }
-  public static var rules: MessageRules { MessageRules(477) }
+  public static var rules: MessageRules { MessageRules(483) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_secret_request()
   }
@@ -467,7 +467,7 @@ extension CreateSecretRequest: @unsafe ProtobufCBacked {
 extension GetSecretRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetSecretRequest
   public static var typeName: String { "carillon.v1.GetSecretRequest" }
-  public static var rules: MessageRules { MessageRules(478) }
+  public static var rules: MessageRules { MessageRules(484) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_secret_request()
   }
@@ -500,7 +500,7 @@ extension GetSecretRequest: @unsafe ProtobufCBacked {
 extension ListSecretsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSecretsRequest
   public static var typeName: String { "carillon.v1.ListSecretsRequest" }
-  public static var rules: MessageRules { MessageRules(479) }
+  public static var rules: MessageRules { MessageRules(485) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_secrets_request()
   }
@@ -543,7 +543,7 @@ extension ListSecretsRequest: @unsafe ProtobufCBacked {
 extension ListSecretsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSecretsResponse
   public static var typeName: String { "carillon.v1.ListSecretsResponse" }
-  public static var rules: MessageRules { MessageRules(480) }
+  public static var rules: MessageRules { MessageRules(486) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_secrets_response()
   }
@@ -583,7 +583,7 @@ extension ListSecretsResponse: @unsafe ProtobufCBacked {
 extension UpdateSecretRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateSecretRequest
   public static var typeName: String { "carillon.v1.UpdateSecretRequest" }
-  public static var rules: MessageRules { MessageRules(481) }
+  public static var rules: MessageRules { MessageRules(487) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_secret_request()
   }
@@ -626,7 +626,7 @@ extension UpdateSecretRequest: @unsafe ProtobufCBacked {
 extension DeleteSecretRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteSecretRequest
   public static var typeName: String { "carillon.v1.DeleteSecretRequest" }
-  public static var rules: MessageRules { MessageRules(482) }
+  public static var rules: MessageRules { MessageRules(488) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_secret_request()
   }
@@ -663,7 +663,7 @@ extension DeleteSecretRequest: @unsafe ProtobufCBacked {
 extension DeleteSecretResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteSecretResponse
   public static var typeName: String { "carillon.v1.DeleteSecretResponse" }
-  public static var rules: MessageRules { MessageRules(483) }
+  public static var rules: MessageRules { MessageRules(489) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_secret_response()
   }
@@ -699,7 +699,7 @@ extension DeleteSecretResponse: @unsafe ProtobufCBacked {
 extension GetSecretKeysRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetSecretKeysRequest
   public static var typeName: String { "carillon.v1.GetSecretKeysRequest" }
-  public static var rules: MessageRules { MessageRules(484) }
+  public static var rules: MessageRules { MessageRules(490) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_secret_keys_request()
   }
@@ -730,7 +730,7 @@ extension GetSecretKeysRequest: @unsafe ProtobufCBacked {
 extension SecretKeys: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SecretKeys
   public static var typeName: String { "carillon.v1.SecretKeys" }
-  public static var rules: MessageRules { MessageRules(485) }
+  public static var rules: MessageRules { MessageRules(491) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__secret_keys()
   }
@@ -780,7 +780,7 @@ extension SecretKeys: @unsafe ProtobufCBacked {
 extension SecretKeys.Key: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SecretKeys__Key
   public static var typeName: String { "carillon.v1.SecretKeys.Key" }
-  public static var rules: MessageRules { MessageRules(486) }
+  public static var rules: MessageRules { MessageRules(492) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__secret_keys__key()
   }
@@ -817,7 +817,7 @@ extension SecretKeys.Key: @unsafe ProtobufCBacked {
 extension SecretKeys.Holder: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SecretKeys__Holder
   public static var typeName: String { "carillon.v1.SecretKeys.Holder" }
-  public static var rules: MessageRules { MessageRules(487) }
+  public static var rules: MessageRules { MessageRules(493) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__secret_keys__holder()
   }
@@ -863,7 +863,7 @@ extension SecretKeys.Holder: @unsafe ProtobufCBacked {
 extension RotateSecretKeyRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RotateSecretKeyRequest
   public static var typeName: String { "carillon.v1.RotateSecretKeyRequest" }
-  public static var rules: MessageRules { MessageRules(488) }
+  public static var rules: MessageRules { MessageRules(494) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rotate_secret_key_request()
   }
@@ -898,7 +898,7 @@ extension RotateSecretKeyRequest: @unsafe ProtobufCBacked {
 extension RotateSecretKeyResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RotateSecretKeyResponse
   public static var typeName: String { "carillon.v1.RotateSecretKeyResponse" }
-  public static var rules: MessageRules { MessageRules(489) }
+  public static var rules: MessageRules { MessageRules(495) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rotate_secret_key_response()
   }
@@ -940,7 +940,7 @@ extension RotateSecretKeyResponse: @unsafe ProtobufCBacked {
 extension ResolveSecretsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResolveSecretsRequest
   public static var typeName: String { "carillon.v1.ResolveSecretsRequest" }
-  public static var rules: MessageRules { MessageRules(490) }
+  public static var rules: MessageRules { MessageRules(496) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resolve_secrets_request()
   }
@@ -986,7 +986,7 @@ extension ResolveSecretsRequest: @unsafe ProtobufCBacked {
 extension ResolveSecretsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResolveSecretsResponse
   public static var typeName: String { "carillon.v1.ResolveSecretsResponse" }
-  public static var rules: MessageRules { MessageRules(491) }
+  public static var rules: MessageRules { MessageRules(497) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resolve_secrets_response()
   }
@@ -1022,7 +1022,7 @@ extension ResolveSecretsResponse: @unsafe ProtobufCBacked {
 extension ResolveSecretsResponse.Value: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResolveSecretsResponse__Value
   public static var typeName: String { "carillon.v1.ResolveSecretsResponse.Value" }
-  public static var rules: MessageRules { MessageRules(492) }
+  public static var rules: MessageRules { MessageRules(498) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resolve_secrets_response__value()
   }

@@ -79,9 +79,7 @@ public struct Settings: WireMessage {
   /// If true, a role that is limited to certain modules cannot use the events and queues of other
   /// modules.
   public var confineRoles: Bool = false
-  /// The maximum number of a job's scheduled runs that stay dead letters. When another one fails, the
-  /// oldest is discarded. The default is 10. A cluster that was created before release 0.5.0 has the
-  /// maximum of 1,000,000, which keeps them all. An update without a mask keeps the setting if this is 0.
+  /// Set `catchUp: each` on the schedules whose failed times must all be kept.
   public var scheduledDeadLetters: UInt32 = 0
   /// The bucket that the logs of finished executions move to. By default, logs stay in the cluster. An
   /// update without a mask keeps the setting if this is absent.
@@ -246,7 +244,7 @@ public struct ListSettingsHistoryResponse: WireMessage {
 extension Settings: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Settings
   public static var typeName: String { "carillon.v1.Settings" }
-  public static var rules: MessageRules { MessageRules(403) }
+  public static var rules: MessageRules { MessageRules(409) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__settings()
   }
@@ -383,7 +381,7 @@ extension Settings: @unsafe ProtobufCBacked {
 extension BackupSettings: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__BackupSettings
   public static var typeName: String { "carillon.v1.BackupSettings" }
-  public static var rules: MessageRules { MessageRules(404) }
+  public static var rules: MessageRules { MessageRules(410) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__backup_settings()
   }
@@ -430,7 +428,7 @@ extension BackupSettings: @unsafe ProtobufCBacked {
 extension LogBucket: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LogBucket
   public static var typeName: String { "carillon.v1.LogBucket" }
-  public static var rules: MessageRules { MessageRules(405) }
+  public static var rules: MessageRules { MessageRules(411) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_bucket()
   }
@@ -477,7 +475,7 @@ extension LogBucket: @unsafe ProtobufCBacked {
 extension GetSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetSettingsRequest
   public static var typeName: String { "carillon.v1.GetSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(406) }
+  public static var rules: MessageRules { MessageRules(412) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_settings_request()
   }
@@ -506,7 +504,7 @@ extension GetSettingsRequest: @unsafe ProtobufCBacked {
 extension UpdateSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateSettingsRequest
   public static var typeName: String { "carillon.v1.UpdateSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(407) }
+  public static var rules: MessageRules { MessageRules(413) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_settings_request()
   }
@@ -549,7 +547,7 @@ extension UpdateSettingsRequest: @unsafe ProtobufCBacked {
 extension ListSettingsHistoryRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSettingsHistoryRequest
   public static var typeName: String { "carillon.v1.ListSettingsHistoryRequest" }
-  public static var rules: MessageRules { MessageRules(408) }
+  public static var rules: MessageRules { MessageRules(414) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_settings_history_request()
   }
@@ -584,7 +582,7 @@ extension ListSettingsHistoryRequest: @unsafe ProtobufCBacked {
 extension ListSettingsHistoryResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSettingsHistoryResponse
   public static var typeName: String { "carillon.v1.ListSettingsHistoryResponse" }
-  public static var rules: MessageRules { MessageRules(409) }
+  public static var rules: MessageRules { MessageRules(415) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_settings_history_response()
   }

@@ -1314,6 +1314,9 @@ public struct JobHealth: WireMessage {
     case workSkipped
     /// FAILING: the job is no longer watched, but something else on `host` still starts it.
     case runsTwice
+    /// FAILING or OVERDUE: the schedule `subject` owes `count` times, the oldest at `since_time`. `detail` is
+    /// FAILED, NOT_RUN, QUEUED if they all start by themselves, or LIMIT if they have paused the schedule.
+    case timesOwed
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -1335,6 +1338,7 @@ public struct JobHealth: WireMessage {
       case 20: self = .hostLeftOut
       case 21: self = .workSkipped
       case 27: self = .runsTwice
+      case 28: self = .timesOwed
       default: self = .unrecognized(rawValue)
       }
     }
@@ -1357,6 +1361,7 @@ public struct JobHealth: WireMessage {
       case .hostLeftOut: 20
       case .workSkipped: 21
       case .runsTwice: 27
+      case .timesOwed: 28
       case .unrecognized(let value): value
       }
     }
@@ -1379,11 +1384,12 @@ public struct JobHealth: WireMessage {
       case .hostLeftOut: "HOST_LEFT_OUT"
       case .workSkipped: "WORK_SKIPPED"
       case .runsTwice: "RUNS_TWICE"
+      case .timesOwed: "TIMES_OWED"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .lastRunFailed, .runningTooLong, .runsSkipped, .workerLost, .noWorker, .waitingTooLong, .paused, .noRecentSuccess, .stopFailed, .successMissing, .stopped, .pauseImposed, .hostLeftOut, .workSkipped, .runsTwice]
+    public static let allCases: [Self] = [.unspecified, .lastRunFailed, .runningTooLong, .runsSkipped, .workerLost, .noWorker, .waitingTooLong, .paused, .noRecentSuccess, .stopFailed, .successMissing, .stopped, .pauseImposed, .hostLeftOut, .workSkipped, .runsTwice, .timesOwed]
   }
 
   /// The job's overall health.

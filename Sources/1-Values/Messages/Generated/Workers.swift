@@ -1751,7 +1751,7 @@ public struct ReportRunResponse: WireMessage {
 extension HeldLease: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__HeldLease
   public static var typeName: String { "carillon.v1.HeldLease" }
-  public static var rules: MessageRules { MessageRules(181) }
+  public static var rules: MessageRules { MessageRules(187) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__held_lease()
   }
@@ -1788,7 +1788,7 @@ extension HeldLease: @unsafe ProtobufCBacked {
 extension HandlerName: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__HandlerName
   public static var typeName: String { "carillon.v1.HandlerName" }
-  public static var rules: MessageRules { MessageRules(182) }
+  public static var rules: MessageRules { MessageRules(188) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__handler_name()
   }
@@ -1833,7 +1833,7 @@ extension HandlerName: @unsafe ProtobufCBacked {
 extension Hello: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Hello
   public static var typeName: String { "carillon.v1.Hello" }
-  public static var rules: MessageRules { MessageRules(183) }
+  public static var rules: MessageRules { MessageRules(189) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__hello()
   }
@@ -1942,7 +1942,7 @@ extension Hello: @unsafe ProtobufCBacked {
 extension Capabilities: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Capabilities
   public static var typeName: String { "carillon.v1.Capabilities" }
-  public static var rules: MessageRules { MessageRules(184) }
+  public static var rules: MessageRules { MessageRules(190) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__capabilities()
   }
@@ -2000,7 +2000,7 @@ extension Capabilities: @unsafe ProtobufCBacked {
 extension Launch: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Launch
   public static var typeName: String { "carillon.v1.Launch" }
-  public static var rules: MessageRules { MessageRules(185) }
+  public static var rules: MessageRules { MessageRules(191) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__launch()
   }
@@ -2139,7 +2139,7 @@ extension Launch: @unsafe ProtobufCBacked {
 extension StopOrder: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__StopOrder
   public static var typeName: String { "carillon.v1.StopOrder" }
-  public static var rules: MessageRules { MessageRules(186) }
+  public static var rules: MessageRules { MessageRules(192) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__stop_order()
   }
@@ -2189,7 +2189,7 @@ extension StopOrder: @unsafe ProtobufCBacked {
 extension SharedWorkspace: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SharedWorkspace
   public static var typeName: String { "carillon.v1.SharedWorkspace" }
-  public static var rules: MessageRules { MessageRules(187) }
+  public static var rules: MessageRules { MessageRules(193) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__shared_workspace()
   }
@@ -2230,7 +2230,7 @@ extension SharedWorkspace: @unsafe ProtobufCBacked {
 extension CheckWorkspacesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckWorkspacesRequest
   public static var typeName: String { "carillon.v1.CheckWorkspacesRequest" }
-  public static var rules: MessageRules { MessageRules(188) }
+  public static var rules: MessageRules { MessageRules(194) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_workspaces_request()
   }
@@ -2270,7 +2270,7 @@ extension CheckWorkspacesRequest: @unsafe ProtobufCBacked {
 extension CheckWorkspacesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckWorkspacesResponse
   public static var typeName: String { "carillon.v1.CheckWorkspacesResponse" }
-  public static var rules: MessageRules { MessageRules(189) }
+  public static var rules: MessageRules { MessageRules(195) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_workspaces_response()
   }
@@ -2313,7 +2313,7 @@ extension CheckWorkspacesResponse: @unsafe ProtobufCBacked {
 extension Welcome: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Welcome
   public static var typeName: String { "carillon.v1.Welcome" }
-  public static var rules: MessageRules { MessageRules(190) }
+  public static var rules: MessageRules { MessageRules(196) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__welcome()
   }
@@ -2386,7 +2386,7 @@ extension Welcome: @unsafe ProtobufCBacked {
 extension Lease: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Lease
   public static var typeName: String { "carillon.v1.Lease" }
-  public static var rules: MessageRules { MessageRules(191) }
+  public static var rules: MessageRules { MessageRules(197) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__lease()
   }
@@ -2614,7 +2614,7 @@ extension Lease: @unsafe ProtobufCBacked {
 extension ChildResult: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ChildResult
   public static var typeName: String { "carillon.v1.ChildResult" }
-  public static var rules: MessageRules { MessageRules(192) }
+  public static var rules: MessageRules { MessageRules(198) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__child_result()
   }
@@ -2679,7 +2679,7 @@ extension ChildResult: @unsafe ProtobufCBacked {
 extension ListChildResultsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListChildResultsRequest
   public static var typeName: String { "carillon.v1.ListChildResultsRequest" }
-  public static var rules: MessageRules { MessageRules(193) }
+  public static var rules: MessageRules { MessageRules(199) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_child_results_request()
   }
@@ -2722,7 +2722,7 @@ extension ListChildResultsRequest: @unsafe ProtobufCBacked {
 extension ListChildResultsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListChildResultsResponse
   public static var typeName: String { "carillon.v1.ListChildResultsResponse" }
-  public static var rules: MessageRules { MessageRules(194) }
+  public static var rules: MessageRules { MessageRules(200) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_child_results_response()
   }
@@ -2762,7 +2762,7 @@ extension ListChildResultsResponse: @unsafe ProtobufCBacked {
 extension Complete: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Complete
   public static var typeName: String { "carillon.v1.Complete" }
-  public static var rules: MessageRules { MessageRules(195) }
+  public static var rules: MessageRules { MessageRules(201) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__complete()
@@ -2832,7 +2832,7 @@ extension Complete: @unsafe ProtobufCBacked {
 extension Fail: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Fail
   public static var typeName: String { "carillon.v1.Fail" }
-  public static var rules: MessageRules { MessageRules(196) }
+  public static var rules: MessageRules { MessageRules(202) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fail()
   }
@@ -2937,7 +2937,7 @@ extension Fail: @unsafe ProtobufCBacked {
 extension Hold: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Hold
   public static var typeName: String { "carillon.v1.Hold" }
-  public static var rules: MessageRules { MessageRules(197) }
+  public static var rules: MessageRules { MessageRules(203) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__hold()
   }
@@ -2976,7 +2976,7 @@ extension Hold: @unsafe ProtobufCBacked {
 extension AttemptReport: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AttemptReport
   public static var typeName: String { "carillon.v1.AttemptReport" }
-  public static var rules: MessageRules { MessageRules(198) }
+  public static var rules: MessageRules { MessageRules(204) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__attempt_report()
   }
@@ -3039,7 +3039,7 @@ extension AttemptReport: @unsafe ProtobufCBacked {
 extension LogChunk: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LogChunk
   public static var typeName: String { "carillon.v1.LogChunk" }
-  public static var rules: MessageRules { MessageRules(199) }
+  public static var rules: MessageRules { MessageRules(205) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_chunk()
   }
@@ -3096,7 +3096,7 @@ extension LogChunk: @unsafe ProtobufCBacked {
 extension LogLines: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LogLines
   public static var typeName: String { "carillon.v1.LogLines" }
-  public static var rules: MessageRules { MessageRules(200) }
+  public static var rules: MessageRules { MessageRules(206) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_lines()
   }
@@ -3132,7 +3132,7 @@ extension LogLines: @unsafe ProtobufCBacked {
 extension Extend: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Extend
   public static var typeName: String { "carillon.v1.Extend" }
-  public static var rules: MessageRules { MessageRules(201) }
+  public static var rules: MessageRules { MessageRules(207) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend()
   }
@@ -3171,7 +3171,7 @@ extension Extend: @unsafe ProtobufCBacked {
 extension ProgressReport: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ProgressReport
   public static var typeName: String { "carillon.v1.ProgressReport" }
-  public static var rules: MessageRules { MessageRules(202) }
+  public static var rules: MessageRules { MessageRules(208) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__progress_report()
   }
@@ -3216,7 +3216,7 @@ extension ProgressReport: @unsafe ProtobufCBacked {
 extension WorkRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkRequest
   public static var typeName: String { "carillon.v1.WorkRequest" }
-  public static var rules: MessageRules { MessageRules(203) }
+  public static var rules: MessageRules { MessageRules(209) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request()
@@ -3306,7 +3306,7 @@ extension WorkRequest: @unsafe ProtobufCBacked {
 extension WorkRequest.Credit: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkRequest__Credit
   public static var typeName: String { "carillon.v1.WorkRequest.Credit" }
-  public static var rules: MessageRules { MessageRules(204) }
+  public static var rules: MessageRules { MessageRules(210) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request__credit()
   }
@@ -3337,7 +3337,7 @@ extension WorkRequest.Credit: @unsafe ProtobufCBacked {
 extension WorkRequest.Beat: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkRequest__Beat
   public static var typeName: String { "carillon.v1.WorkRequest.Beat" }
-  public static var rules: MessageRules { MessageRules(205) }
+  public static var rules: MessageRules { MessageRules(211) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request__beat()
   }
@@ -3377,7 +3377,7 @@ extension WorkRequest.Beat: @unsafe ProtobufCBacked {
 extension WorkRequest.Goodbye: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkRequest__Goodbye
   public static var typeName: String { "carillon.v1.WorkRequest.Goodbye" }
-  public static var rules: MessageRules { MessageRules(206) }
+  public static var rules: MessageRules { MessageRules(212) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request__goodbye()
   }
@@ -3417,7 +3417,7 @@ extension WorkRequest.Goodbye: @unsafe ProtobufCBacked {
 extension WorkResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse
   public static var typeName: String { "carillon.v1.WorkResponse" }
-  public static var rules: MessageRules { MessageRules(207) }
+  public static var rules: MessageRules { MessageRules(213) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response()
   }
@@ -3482,7 +3482,7 @@ extension WorkResponse: @unsafe ProtobufCBacked {
 extension WorkResponse.Cancel: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Cancel
   public static var typeName: String { "carillon.v1.WorkResponse.Cancel" }
-  public static var rules: MessageRules { MessageRules(208) }
+  public static var rules: MessageRules { MessageRules(214) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__cancel()
   }
@@ -3527,7 +3527,7 @@ extension WorkResponse.Cancel: @unsafe ProtobufCBacked {
 extension WorkResponse.Result: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Result
   public static var typeName: String { "carillon.v1.WorkResponse.Result" }
-  public static var rules: MessageRules { MessageRules(209) }
+  public static var rules: MessageRules { MessageRules(215) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__result()
   }
@@ -3573,7 +3573,7 @@ extension WorkResponse.Result: @unsafe ProtobufCBacked {
 extension WorkResponse.Results: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Results
   public static var typeName: String { "carillon.v1.WorkResponse.Results" }
-  public static var rules: MessageRules { MessageRules(210) }
+  public static var rules: MessageRules { MessageRules(216) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__results()
   }
@@ -3609,7 +3609,7 @@ extension WorkResponse.Results: @unsafe ProtobufCBacked {
 extension WorkResponse.Beat: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Beat
   public static var typeName: String { "carillon.v1.WorkResponse.Beat" }
-  public static var rules: MessageRules { MessageRules(211) }
+  public static var rules: MessageRules { MessageRules(217) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__beat()
   }
@@ -3655,7 +3655,7 @@ extension WorkResponse.Beat: @unsafe ProtobufCBacked {
 extension WorkResponse.Drain: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Drain
   public static var typeName: String { "carillon.v1.WorkResponse.Drain" }
-  public static var rules: MessageRules { MessageRules(212) }
+  public static var rules: MessageRules { MessageRules(218) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__drain()
   }
@@ -3692,7 +3692,7 @@ extension WorkResponse.Drain: @unsafe ProtobufCBacked {
 extension OpenSessionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__OpenSessionRequest
   public static var typeName: String { "carillon.v1.OpenSessionRequest" }
-  public static var rules: MessageRules { MessageRules(213) }
+  public static var rules: MessageRules { MessageRules(219) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__open_session_request()
   }
@@ -3727,7 +3727,7 @@ extension OpenSessionRequest: @unsafe ProtobufCBacked {
 extension OpenSessionResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__OpenSessionResponse
   public static var typeName: String { "carillon.v1.OpenSessionResponse" }
-  public static var rules: MessageRules { MessageRules(214) }
+  public static var rules: MessageRules { MessageRules(220) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__open_session_response()
   }
@@ -3762,7 +3762,7 @@ extension OpenSessionResponse: @unsafe ProtobufCBacked {
 extension KeepAliveRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__KeepAliveRequest
   public static var typeName: String { "carillon.v1.KeepAliveRequest" }
-  public static var rules: MessageRules { MessageRules(215) }
+  public static var rules: MessageRules { MessageRules(221) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__keep_alive_request()
   }
@@ -3804,7 +3804,7 @@ extension KeepAliveRequest: @unsafe ProtobufCBacked {
 extension KeepAliveResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__KeepAliveResponse
   public static var typeName: String { "carillon.v1.KeepAliveResponse" }
-  public static var rules: MessageRules { MessageRules(216) }
+  public static var rules: MessageRules { MessageRules(222) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__keep_alive_response()
   }
@@ -3850,7 +3850,7 @@ extension KeepAliveResponse: @unsafe ProtobufCBacked {
 extension LeaseExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LeaseExecutionsRequest
   public static var typeName: String { "carillon.v1.LeaseExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(217) }
+  public static var rules: MessageRules { MessageRules(223) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__lease_executions_request()
   }
@@ -3898,7 +3898,7 @@ extension LeaseExecutionsRequest: @unsafe ProtobufCBacked {
 extension LeaseExecutionsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LeaseExecutionsResponse
   public static var typeName: String { "carillon.v1.LeaseExecutionsResponse" }
-  public static var rules: MessageRules { MessageRules(218) }
+  public static var rules: MessageRules { MessageRules(224) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__lease_executions_response()
   }
@@ -3947,7 +3947,7 @@ extension LeaseExecutionsResponse: @unsafe ProtobufCBacked {
 extension ExtendLeaseRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExtendLeaseRequest
   public static var typeName: String { "carillon.v1.ExtendLeaseRequest" }
-  public static var rules: MessageRules { MessageRules(219) }
+  public static var rules: MessageRules { MessageRules(225) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend_lease_request()
   }
@@ -3988,7 +3988,7 @@ extension ExtendLeaseRequest: @unsafe ProtobufCBacked {
 extension ExtendLeaseResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExtendLeaseResponse
   public static var typeName: String { "carillon.v1.ExtendLeaseResponse" }
-  public static var rules: MessageRules { MessageRules(220) }
+  public static var rules: MessageRules { MessageRules(226) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend_lease_response()
   }
@@ -4021,7 +4021,7 @@ extension ExtendLeaseResponse: @unsafe ProtobufCBacked {
 extension CompleteExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CompleteExecutionRequest
   public static var typeName: String { "carillon.v1.CompleteExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(221) }
+  public static var rules: MessageRules { MessageRules(227) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__complete_execution_request()
@@ -4063,7 +4063,7 @@ extension CompleteExecutionRequest: @unsafe ProtobufCBacked {
 extension CompleteExecutionResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CompleteExecutionResponse
   public static var typeName: String { "carillon.v1.CompleteExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(222) }
+  public static var rules: MessageRules { MessageRules(228) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__complete_execution_response()
   }
@@ -4101,7 +4101,7 @@ extension CompleteExecutionResponse: @unsafe ProtobufCBacked {
 extension FailExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FailExecutionRequest
   public static var typeName: String { "carillon.v1.FailExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(223) }
+  public static var rules: MessageRules { MessageRules(229) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fail_execution_request()
   }
@@ -4142,7 +4142,7 @@ extension FailExecutionRequest: @unsafe ProtobufCBacked {
 extension FailExecutionResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FailExecutionResponse
   public static var typeName: String { "carillon.v1.FailExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(224) }
+  public static var rules: MessageRules { MessageRules(230) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fail_execution_response()
   }
@@ -4177,7 +4177,7 @@ extension FailExecutionResponse: @unsafe ProtobufCBacked {
 extension AppendLogsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AppendLogsRequest
   public static var typeName: String { "carillon.v1.AppendLogsRequest" }
-  public static var rules: MessageRules { MessageRules(225) }
+  public static var rules: MessageRules { MessageRules(231) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__append_logs_request()
   }
@@ -4218,7 +4218,7 @@ extension AppendLogsRequest: @unsafe ProtobufCBacked {
 extension AppendLogsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AppendLogsResponse
   public static var typeName: String { "carillon.v1.AppendLogsResponse" }
-  public static var rules: MessageRules { MessageRules(226) }
+  public static var rules: MessageRules { MessageRules(232) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__append_logs_response()
   }
@@ -4251,7 +4251,7 @@ extension AppendLogsResponse: @unsafe ProtobufCBacked {
 extension ReportProgressRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReportProgressRequest
   public static var typeName: String { "carillon.v1.ReportProgressRequest" }
-  public static var rules: MessageRules { MessageRules(227) }
+  public static var rules: MessageRules { MessageRules(233) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__report_progress_request()
   }
@@ -4292,7 +4292,7 @@ extension ReportProgressRequest: @unsafe ProtobufCBacked {
 extension ReportProgressResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReportProgressResponse
   public static var typeName: String { "carillon.v1.ReportProgressResponse" }
-  public static var rules: MessageRules { MessageRules(228) }
+  public static var rules: MessageRules { MessageRules(234) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__report_progress_response()
   }
@@ -4323,7 +4323,7 @@ extension ReportProgressResponse: @unsafe ProtobufCBacked {
 extension CloseSessionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CloseSessionRequest
   public static var typeName: String { "carillon.v1.CloseSessionRequest" }
-  public static var rules: MessageRules { MessageRules(229) }
+  public static var rules: MessageRules { MessageRules(235) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__close_session_request()
   }
@@ -4375,7 +4375,7 @@ extension CloseSessionRequest: @unsafe ProtobufCBacked {
 extension CrashReport: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CrashReport
   public static var typeName: String { "carillon.v1.CrashReport" }
-  public static var rules: MessageRules { MessageRules(230) }
+  public static var rules: MessageRules { MessageRules(236) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__crash_report()
   }
@@ -4423,7 +4423,7 @@ extension CrashReport: @unsafe ProtobufCBacked {
 extension Worker: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Worker
   public static var typeName: String { "carillon.v1.Worker" }
-  public static var rules: MessageRules { MessageRules(231) }
+  public static var rules: MessageRules { MessageRules(237) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__worker()
   }
@@ -4549,7 +4549,7 @@ extension Worker: @unsafe ProtobufCBacked {
 extension ListWorkersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListWorkersRequest
   public static var typeName: String { "carillon.v1.ListWorkersRequest" }
-  public static var rules: MessageRules { MessageRules(232) }
+  public static var rules: MessageRules { MessageRules(238) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_workers_request()
   }
@@ -4592,7 +4592,7 @@ extension ListWorkersRequest: @unsafe ProtobufCBacked {
 extension ListWorkersResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListWorkersResponse
   public static var typeName: String { "carillon.v1.ListWorkersResponse" }
-  public static var rules: MessageRules { MessageRules(233) }
+  public static var rules: MessageRules { MessageRules(239) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_workers_response()
   }
@@ -4645,7 +4645,7 @@ extension ListWorkersResponse: @unsafe ProtobufCBacked {
 extension GetWorkerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetWorkerRequest
   public static var typeName: String { "carillon.v1.GetWorkerRequest" }
-  public static var rules: MessageRules { MessageRules(234) }
+  public static var rules: MessageRules { MessageRules(240) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_worker_request()
   }
@@ -4678,7 +4678,7 @@ extension GetWorkerRequest: @unsafe ProtobufCBacked {
 extension DrainWorkerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DrainWorkerRequest
   public static var typeName: String { "carillon.v1.DrainWorkerRequest" }
-  public static var rules: MessageRules { MessageRules(235) }
+  public static var rules: MessageRules { MessageRules(241) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__drain_worker_request()
   }
@@ -4721,7 +4721,7 @@ extension DrainWorkerRequest: @unsafe ProtobufCBacked {
 extension InheritedValues: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__InheritedValues
   public static var typeName: String { "carillon.v1.InheritedValues" }
-  public static var rules: MessageRules { MessageRules(236) }
+  public static var rules: MessageRules { MessageRules(242) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__inherited_values()
   }
@@ -4758,7 +4758,7 @@ extension InheritedValues: @unsafe ProtobufCBacked {
 extension ReportRunRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReportRunRequest
   public static var typeName: String { "carillon.v1.ReportRunRequest" }
-  public static var rules: MessageRules { MessageRules(237) }
+  public static var rules: MessageRules { MessageRules(243) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__report_run_request()
   }
@@ -4829,7 +4829,7 @@ extension ReportRunRequest: @unsafe ProtobufCBacked {
 extension ReportRunResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReportRunResponse
   public static var typeName: String { "carillon.v1.ReportRunResponse" }
-  public static var rules: MessageRules { MessageRules(238) }
+  public static var rules: MessageRules { MessageRules(244) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__report_run_response()
   }

@@ -79,17 +79,17 @@ extension FieldTable<Schedule> {
       "catch_up", \.catchUp,
       manifest: .init(
         "catchUp", .choice, "latest",
-        "Which missed runs are started late: only the latest, each of them, or none.")),
+        "Which missed or failed times are owed: only the latest, each of them, or no missed one.")),
     ScheduleField(
       "catch_up_window", \.catchUpWindow,
       manifest: .init(
         "catchUpWindow", .durationOrZero(max: day * 366), "the cluster's setting",
-        "Missed runs that are older than this are never run.")),
+        "After an outage of the cluster, older times do not start by themselves.")),
     ScheduleField(
       "catch_up_limit", \.catchUpLimit,
       manifest: .init(
         "catchUpLimit", .number(1...200), "100",
-        "The maximum number of missed runs that are started late if `catchUp` is `each`.")),
+        "The maximum number of missed times that start by themselves if `catchUp` is `each`.")),
   ]
 
   private static let contents: [ScheduleField] = [

@@ -114,6 +114,9 @@ extension Refusal {
     case 142:
       self = .delayedEventsFull(
         count: record.integer(), bytes: record.integer(), isFinal: record.flag())
+    case 215: self = .timeTaken(record.id(), by: record.id())
+    case 216: self = .backfillOverlaps(operation: record.id())
+    case 217: self = .scheduleOwesTimes(schedule: record.text())
     case 144: self = .superseded(record.id(), by: record.id())
     case 143: self = .hookCallsFull(count: record.integer())
     case 150: self = .badLaunch(record.text(), rule: record.value(), text: record.text())

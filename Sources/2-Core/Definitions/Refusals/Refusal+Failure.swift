@@ -76,7 +76,7 @@ extension Refusal {
     case .executionLive: (.failedPrecondition, .executionLive)
     case .executionEnded: (.failedPrecondition, .executionTerminal)
     case .moduleEnabled, .routeDisabled, .newestMember, .dueTimeDecided, .operationEnded,
-      .superseded:
+      .superseded, .timeTaken, .backfillOverlaps, .scheduleOwesTimes:
       (.failedPrecondition, .fieldInvalid)
     case .sessionExpired: (.failedPrecondition, .sessionExpired)
     case .bundleUnknown, .bundleIncomplete: (.failedPrecondition, .bundleUnknown)

@@ -131,6 +131,9 @@ extension Refusal {
     case .team(let refusal):
       record.number(207)
       refusal.write(to: &record)
+    case .timeTaken(let id, let other): record.refusal(215, id, other)
+    case .backfillOverlaps(let operation): record.refusal(216, operation)
+    case .scheduleOwesTimes(let schedule): record.refusal(217, schedule)
     case .superseded(let id, let newer): record.refusal(144, id, newer)
     case .hookCallsFull(let count): record.refusal(143, count)
     case .foreignEvent(let field, let name): record.refusal(165, field, name)

@@ -118,6 +118,10 @@ public enum Refusal: Error, Hashable, Sendable {
   case operationEnded(RecordID)
   /// A coalescing listener has had a newer event for the key of the execution that is to be requeued.
   case superseded(RecordID, by: RecordID)
+  /// Another execution is the run of the scheduled time that a requeue would repeat.
+  case timeTaken(RecordID, by: RecordID)
+  case backfillOverlaps(operation: RecordID)
+  case scheduleOwesTimes(schedule: String)
   /// The consumer has not delivered an event with this offset.
   case notDelivered(String, offset: UInt64)
   /// The consumer delivers its events to a job, so clients cannot fetch them.

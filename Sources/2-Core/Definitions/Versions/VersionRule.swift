@@ -37,6 +37,10 @@ public struct VersionRule: Sendable {
   package static let onlySelectedWorkers = VersionRule(since: .v13)
   /// Apply only records the facts about a job's health, and the leader judges them. See `HealthReview`.
   package static let leaderJudgesHealth = VersionRule(since: .v13)
+  /// Each scheduled time has a state, and carries the zone of its schedule. See `TimeHistory`.
+  package static let scheduledTimes = VersionRule(since: .v13)
+  /// A boot job that still waits runs once for two boots, and a restore does not repeat a boot's jobs.
+  package static let bootsRunOnce = VersionRule(since: .v13)
   /// The digest does not cover the stored responses that the `Responder` has rendered.
   package static let localResponses = VersionRule(since: .v13)
 }

@@ -99,25 +99,17 @@ extension StateMachine {
   /// will not run again within a day.
   private func alert(aboutRunsSkippedBy freeze: FreezeState, at now: Instant) -> Alert? {
     guard freeze.leftOut > 0, now - freeze.end < AlertTiming.week * 6 else { return nil }
-    let rare = schedules.schedules.filter { schedule in
-      guard let skipped = schedule.leftOut.first(where: { $0.freeze == freeze.id })?.last else {
-        return false
-      }
-      return schedule.isActive && schedule.catchUp != .none && schedule.decided == skipped
-        && schedule.next ?? .epoch > skipped + .hours(25)
+    let owed = schedules.schedules.indices.filter { index in
+      // A schedule that needs each time reports those that it owes by itself.
+      guard schedules[index].isActive, schedules[index].catchUp != .none,
+        !schedules[index].needsEachTime, let run = missedRuns(of: index, in: freeze).last
+      else { return false }
+      return schedules[index].decided == run.due
+        && schedules[index].next ?? .epoch > run.due + .hours(25)
     }
-    // Somebody may have run a job by hand. The runs of another schedule would prove nothing.
-    let owed = rare.filter { schedule in
-      guard let job = jobs.slot(of: schedule.job).map({ jobs[job: $0] }) else { return false }
-      return job.schedules.count > 1 || job.counts.statistics.lastCompletion <= schedule.decided
-    }
-    guard let first = owed.first else { return nil }
-    let name = jobs.directory.target(of: first.job).name
-    let start =
-      owed.count == rare.count
-      ? "Start the skipped runs with 'clusterctl unfreeze \(freeze.id.text) --run-missed'"
-      : "Other jobs have run since, so start only these, as with 'clusterctl schedule trigger "
-        + "\(name)/\(first.name)'"
+    .map { schedules[$0] }
+    guard !owed.isEmpty else { return nil }
+    let start = "Start the skipped runs with 'clusterctl unfreeze \(freeze.id.text) --run-missed'"
     let names = owed.prefix(5).map { jobs.directory.target(of: $0.job).name }.joined(
       separator: ", ")
     let more = owed.count > 5 ? " and \(owed.count - 5) more" : ""

@@ -43,12 +43,44 @@ extension StateMachine {
     guard let index = schedules.index(of: backfill.schedule), !schedules[index].isSuspended else {
       return .dueTimes(nil, maximum: 0)
     }
+    guard knowsTimes(of: backfill.schedule) else { return nil }
     var maximum = min(
       StateMachine.maxPerStep,
       1 + StateMachine.bytesPerStep / max(1, schedules[index].payload.count))
     maximum = min(maximum, StateMachine.maxPerStep(spacedBy: backfill.spacing))
     if backfill.overlap != .skip { maximum = min(maximum, room(for: backfill, index)) }
     return maximum == 0 ? nil : .dueTimes(schedules[index], maximum: maximum)
+  }
+
+  /// Completes a backfill's step with the failed run that it continues. The step ends with that run,
+  /// whose records may be large.
+  package func addingFailedRun(
+    to planned: OperationStepCommand, of backfill: OperationSpec.Backfill
+  )
+    -> QueryStep
+  {
+    guard
+      let position = planned.dueTimes.firstIndex(where: { failedRun(at: $0, for: backfill) != nil }
+      ),
+      let run = failedRun(at: planned.dueTimes[position], for: backfill)
+    else { return .answer(planned.encoded()) }
+    var step = planned
+    if position < step.dueTimes.count - 1 {
+      step.dueTimes.removeSubrange((position + 1)...)
+      (step.last, step.isFinal) = (.none, false)
+    }
+    step.executions = [run]
+    return begin(Query(.requeueSource, GetExecutionRequest(execution: run.text).encoded())).then {
+      [step] end in
+      var step = step
+      // If retention has deleted the run, the time starts from the beginning.
+      if case .answer(let bytes) = end, let found = RequeueCandidate(bytes[...]) {
+        step.requeues = [
+          .init(source: found.source, jobVersion: found.jobVersion, wasDeadLetter: false)
+        ]
+      }
+      return .answer(step.encoded())
+    }
   }
 
   // MARK: Steps

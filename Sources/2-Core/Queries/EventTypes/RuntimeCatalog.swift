@@ -87,7 +87,10 @@ enum RuntimeCatalog {
       "schedule.resumed", "A schedule was resumed",
       "\(schedule) principal? paused_from paused_until"
     ),
-    ("schedule.skipped", "Scheduled runs were skipped", "\(schedule) due reason on? first? count?"),
+    (
+      "schedule.skipped", "Scheduled runs were skipped",
+      "\(schedule) due reason on? first? count? replaced_by?"
+    ),
     ("schedule.unreadable", "A schedule's next run cannot be computed", "\(schedule) problem"),
     ("schedule.updated", "A schedule's definition changed", "\(schedule) principal?"),
     ("settings.updated", "The cluster's settings changed", "version principal"),
@@ -126,7 +129,7 @@ enum RuntimeCatalog {
       "schedules", "from_index", "from_term":
       #"{"type":"integer"}"#
     case "due", "first", "last", "paused_from", "paused_until", "until_time", "done_time",
-      "snapshot_time":
+      "snapshot_time", "replaced_by":
       #"{"type":"string","format":"date-time"}"#
     case "held", "part": #"{"type":"boolean"}"#
     case "chain": #"{"type":"array","items":{"type":"string"}}"#

@@ -61,7 +61,10 @@ extension Rendering {
     execution.cancelReason = live.cancelNote ?? ""
     execution.createTime = live.created
     // The scheduled time of a backfilled run is stored only in its creation record.
-    if !live.role.isBackfill { execution.dueTime = live.due }
+    if !live.role.isBackfill {
+      let isRegular = live.schedule != .none && live.role.isRegular
+      execution.dueTime = (isRegular ? live.carriedTime?.due : nil) ?? live.due
+    }
     execution.startByTime = self.time(live.startBy)
     execution.requeuedFrom = text(live.requeuedFrom)
     execution.causation = text(live.cause)

@@ -81,6 +81,21 @@ extension JobHealth {
         Its flow has allowed the failure. See the step with \(inspect), and repeat it with \
         \(command: "clusterctl execution requeue \(run.text) --from STEP").
         """
+      case .owedTimes(let schedule):
+        """
+        Its schedule still owes work. Run it with \
+        \(command: "clusterctl schedule backfill \(job)/\(schedule) --owed").
+        """
+      case .otherLetters:
+        """
+        Other failures are still unresolved. See them with \
+        \(command: "clusterctl execution list --job \(job) --dead-letters"), and requeue or dismiss them.
+        """
+      case .cancelledSince(let run):
+        """
+        A later run has been cancelled. If it was the rerun, requeue it. See it with \
+        \(command: "clusterctl execution get \(run.text)").
+        """
       case .closed:
         """
         The failure has been dismissed, deleted or repeated, and the job stays failing until a run \
@@ -120,6 +135,7 @@ extension JobHealth {
         "\(check) \(raiseLimit(of: job))"
       )
     case .runsSkipped: return sentencesForSkippedRuns(job: job)
+    case .timesOwed: return sentencesForOwedTimes(job: job)
     case .hostLeftOut: return sentencesForLeftOutHosts(job: job)
     case .workSkipped: return sentencesForSkippedWork(job: job)
     case .runsTwice:
@@ -373,8 +389,8 @@ extension JobHealth {
         ? "Check whether the job has caught up with \(command: "clusterctl execution list --job \(job)")."
         : """
         See the missed times with \
-        \(command: "clusterctl schedule skipped \(job)/\(subject)"). Backfill only those \
-        for which no later run has made up.
+        \(command: "clusterctl schedule times \(job)/\(subject)"), and backfill those that are \
+        still needed.
         """
       return ("\(runs) missed or delayed because the cluster was unavailable", check)
     case "EVENT":

@@ -39,6 +39,7 @@ package struct JobProblem: Sendable {
     case .noWorker, .waitingTooLong, .paused: .stuck
     case .noRecentSuccess, .successMissing, .stopped, .pauseImposed, .hostLeftOut, .workSkipped:
       .stale
+    case .timesOwed: detail == "FAILED" ? .failing : .overdue
     case .unspecified, .unrecognized: .unspecified
     }
   }
@@ -56,6 +57,7 @@ package struct JobProblem: Sendable {
     case .stopped, .pauseImposed, .hostLeftOut, .workSkipped: 6
     case .noRecentSuccess, .successMissing: 7
     case .paused, .unspecified, .unrecognized: 8
+    case .timesOwed: 9
     }
   }
 
@@ -64,6 +66,7 @@ package struct JobProblem: Sendable {
     case .lastRunFailed: detail == "EXPIRED" ? .didNotStart : .failed
     case .runningTooLong, .stopFailed: .ranTooLong
     case .runsTwice: .failed
+    case .timesOwed: detail == "FAILED" ? .failed : .didNotStart
     case .workerLost: .workerLost
     case .noRecentSuccess, .stopped, .workSkipped: .noSuccess
     case .successMissing: detail == "NO_RUN" ? .didNotStart : .noSuccess

@@ -32,7 +32,8 @@ extension StateMachine {
       var notification = notification(about: problem, of: job, run)
       notification.incident = NoticeIncident(
         id: incident(of: problem, among: begun, of: job).text,
-        pausedSchedule: problem.kind == .failed ? problem.subject : "")
+        pausedSchedule: problem.kind == .failed && problem.reason != .timesOwed
+          ? problem.subject : "")
       return JobDiagnosis.Alert(notification, run: run)
     }
     return diagnosis

@@ -26,7 +26,12 @@ extension StateMachine {
       found += problemsOfRuns(of: job, &reader) + problemsOfWaits(of: job, &reader)
     }
     found += problemsOfDuplicates(of: job)
+    let owed = problemOfOwedTimes(of: job, isFailing: history.failures != nil)
+    if let owed { found.append(owed) }
     if version.follows(settled: .watchdog) { addVerdict(of: job, at: reader.now, to: &found) }
+    if let owed, found.contains(where: { $0.begins <= reader.now && $0.reports(owed) }) {
+      found.removeAll { $0.reason == .timesOwed }
+    }
     if isWatched(job: job) { for index in found.indices { found[index].isWatched = true } }
     guard found.count > 1 else { return found }
     found.sort { ($0.rank, $0.begins, $0.execution) < ($1.rank, $1.begins, $1.execution) }

@@ -12,7 +12,13 @@ public enum Repair: Hashable, Sendable {
   case flowInProgress
   /// The job has failed as a step of this run, which allows the failure and may have completed.
   case allowed(in: RecordID)
-  /// The run was dismissed or deleted, or its rerun has ended without a result.
+  /// The run needs nothing more, but this schedule owes other times, or the time of a cancelled rerun.
+  case owedTimes(schedule: String)
+  /// The run needs nothing more, but the job has other dead letters.
+  case otherLetters
+  /// The run has been dealt with, and this later one, which may be its rerun, was cancelled.
+  case cancelledSince(RecordID)
+  /// The run was dismissed or deleted.
   case closed
 }
 
@@ -31,7 +37,15 @@ extension StateMachine {
     // These failures never were dead letters, so nothing shows that anybody has dealt with them.
     let wasDeadLetter =
       failure.detail != "EXPIRED" && UInt64(deadLetters.count) < settings.deadLetters
-    return wasDeadLetter ? .closed : .requeue
+    guard wasDeadLetter else { return .requeue }
+    guard version.follows(.scheduledTimes) else { return .closed }
+    if let owed = problemOfOwedTimes(of: job, isFailing: true) {
+      return .owedTimes(schedule: owed.subject)
+    }
+    if !owedLetters(of: job).isEmpty { return .otherLetters }
+    let newest = jobs[job: job].counts.statistics.history.runs.last
+    return newest.flatMap { $0.state == .cancelled ? .cancelledSince($0.execution) : nil }
+      ?? .closed
   }
 
   /// Returns the job's oldest live runs, without their parts. A long backlog is not examined to its end.
@@ -44,17 +58,6 @@ extension StateMachine {
   func lastFailure(of job: Int32, at now: Instant) -> JobProblem? {
     var reader = HealthReader(at: max(now, time))
     return reader.problems(of: job, in: self).first { $0.reason == .lastRunFailed }
-  }
-
-  /// Returns whether it is worth reading a job's runs to find work that was left undone. A coalescing
-  /// listener needs only its newest event.
-  package func mayHaveUndoneWork(_ name: String) -> Bool {
-    guard let job = jobs.slot(nameOrID: name), jobs[job: job].deletion == .none,
-      !jobs[version: jobs[job: job].current].definition.message.coalesce
-    else { return false }
-    let state = jobs[job: job]
-    return deadLetters.count(ofJob: state.id) > 0
-      || state.counts.statistics.history.runs.contains { $0.state == .cancelled }
   }
 
   package func definition(ofJob name: String) -> Job? {

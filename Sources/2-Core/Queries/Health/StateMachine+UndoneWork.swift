@@ -122,7 +122,7 @@ extension JobProblem {
     switch reason {
     case .runningTooLong, .runsSkipped, .workerLost, .stopFailed, .noWorker, .waitingTooLong: true
     // It is news if an unsuccessful job no longer runs at all.
-    case .lastRunFailed, .noRecentSuccess: status != .noRun
+    case .lastRunFailed, .noRecentSuccess, .timesOwed: status != .noRun
     default: false
     }
   }

@@ -10,6 +10,7 @@ extension JobProblem {
     case .waitingTooLong, .noRecentSuccess, .successMissing: true
     case .runsSkipped: ![MissedRuns.Cause.queueFull, .event].map(\.name).contains(detail)
     case .lastRunFailed: kind == .didNotStart
+    case .timesOwed: detail == "NOT_RUN"
     default: false
     }
   }
@@ -19,7 +20,7 @@ extension JobProblem {
   package func explains(_ symptom: JobProblem) -> Bool {
     switch reason {
     case .paused, .runsTwice: false
-    case .lastRunFailed, .hostLeftOut, .workSkipped: symptom.kind == .noSuccess
+    case .lastRunFailed, .hostLeftOut, .workSkipped, .timesOwed: symptom.kind == .noSuccess
     default: !isSymptom || kind != .noSuccess && symptom.kind == .noSuccess
     }
   }

@@ -86,6 +86,9 @@ extension Rendering {
     if record.state == .failed, record.error == nil {
       message.error = ItemError(code: UInt32(StatusCode.aborted.rawValue), reason: "RUNS_FAILED")
     }
+    (message.again, message.owedOnly) = (
+      record.spec.backfill.repeats, record.spec.backfill.isOwedOnly
+    )
     // A range cannot select the scheduled times that are excluded.
     let backfill = record.spec.backfill
     guard record.state != .running, record.reached < record.tally.count, !backfill.runsExcluded

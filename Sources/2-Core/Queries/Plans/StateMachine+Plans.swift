@@ -31,6 +31,7 @@ extension StateMachine {
     machine.time = now
     do throws(Refusal) {
       var (request, plan) = (request, RunPlan())
+      let isPlainTrigger = request.requeue.isEmpty && request.request?.payload.isEmpty != false
       let schedule = try schedule(previewedBy: &request, visibility)
       let new = try machine.addRun(of: request, visibility)
       if request.requeue.isEmpty {
@@ -43,6 +44,13 @@ extension StateMachine {
       }
       plan.codedWarnings += machine.warnings(
         aboutStarting: new.job, of: schedule?.id, repeating: RecordID(text: request.requeue))
+      if isPlainTrigger, let id = schedule?.id,
+        let due = schedules.index(of: id).flatMap(timeForTrigger(of:)),
+        let run = schedules.times[id].entry(at: due)?.run
+      {
+        // The trigger takes the place of that run.
+        plan.codedWarnings.removeAll { $0.code == .failureOpen && $0.subjects == [run.text] }
+      }
       return .answer(plan.encoded())
     } catch {
       return .refused(error)

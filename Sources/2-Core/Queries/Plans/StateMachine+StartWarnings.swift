@@ -23,6 +23,14 @@ extension StateMachine {
         \(run.text)'
         """
       found.append(Warning(.failureOpen, about: run.text, message: message))
+    } else if earlier == nil, let owed = problemOfOwedTimes(of: job, isFailing: true),
+      owed.execution != .none
+    {
+      let message = """
+        the schedule '\(owed.subject)' still owes a run that did not complete, and this one does not \
+        continue it: to do that, use 'clusterctl execution requeue \(owed.execution.text)'
+        """
+      found.append(Warning(.failureOpen, about: owed.execution.text, message: message))
     }
     return found
   }

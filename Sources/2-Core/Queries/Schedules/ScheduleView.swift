@@ -35,6 +35,9 @@ extension Rendering {
     schedule.missed = state.missed
     schedule.buffered = UInt32(clamping: state.buffered.count)
     schedule.liveExecutions = UInt32(clamping: state.live.count)
+    schedule.owedTimes = machine.owedTimes(of: state.id).reduce(0) { $0 + UInt64($1.times.count) }
+    if machine.catchUpPolicy(of: state) == .all { schedule.catchUp = .each }
+    schedule.catchUpByUpgrade = state.hasEachByUpgrade
     schedule.skipNext = state.skipNext
     schedule.skippedTimes = state.skipTimes.filter { $0 > state.decided }
     return schedule

@@ -1,7 +1,7 @@
 import Definitions
 import Messages
-import StateMachine
-import Units
+package import StateMachine
+package import Units
 
 extension StateMachine {
   func listSkips(
@@ -23,31 +23,15 @@ extension StateMachine {
     guard let history = schedules[position].skips else {
       return .answer(ListSkipsResponse().encoded())
     }
-    let backfills = operations.all.filter {
-      // A backfill that has started all its runs counts even if some failed.
-      $0.spec.backfill.schedule == id
-        && ($0.state == .running || $0.state == .succeeded
-          || $0.runs != nil && $0.reached >= $0.tally.count)
-    }
-    // Limit the range, because the store may have newer records by the time of the read. They would
-    // duplicate `history.newest`.
-    let keys = Keys.Range(
-      lower: Keys.key(.skip, id.rawValue, 0), upper: Keys.key(.skip, id.rawValue, history.number))
+    let backfills = backfillsThatMakeUp(for: id)
     return .read(
-      [.scan(keys, reversed: false, limit: Int(SkipHistory.maximum), bytes: Page.maxBytes)],
+      [history.read(of: id)],
       QueryRun { (found) throws(Failure) in
-        var ranges: [(number: UInt64, range: SkipRange)] = []
-        for stored in found[0] {
-          var record = RecordReader(stored.value)
-          let (format, range) = (record.byte(), SkipRange(from: &record))
-          guard format == 1, !record.isDamaged, let number = Keys.secondID(stored.key) else {
-            throw Failure(
-              .dataLoss, .internalError,
-              "cannot decode a record in the skip history of schedule '\(name)'")
-          }
-          ranges.append((number.rawValue, range))
+        guard var ranges = history.ranges(found[0]) else {
+          throw Failure(
+            .dataLoss, .internalError,
+            "cannot decode a record in the skip history of schedule '\(name)'")
         }
-        ranges.append((history.number, history.newest))
         for index in ranges.indices where ranges[index].range.madeUpBy == .none {
           let range = ranges[index].range
           ranges[index].range.madeUpBy = backfills.first(where: range.isMadeUp)?.id ?? .none
@@ -60,10 +44,43 @@ extension StateMachine {
           ListSkipsResponse(skips: selected.messages, nextPageToken: selected.token).encoded())
       })
   }
+
+  /// Returns a schedule's backfills that have started all runs or are about to, even if some failed.
+  package func backfillsThatMakeUp(for schedule: RecordID) -> [OperationRecord] {
+    operations.all.filter {
+      $0.spec.backfill.schedule == schedule && !$0.spec.backfill.isOwedOnly
+        && ($0.state == .running || $0.state == .succeeded
+          || $0.runs != nil && $0.reached >= $0.tally.count)
+    }
+  }
+}
+
+extension SkipHistory {
+  /// The read is limited, because newer records in the store would duplicate `newest`.
+  package func read(of schedule: RecordID) -> StoreRead {
+    let keys = Keys.Range(
+      lower: Keys.key(.skip, schedule.rawValue, 0),
+      upper: Keys.key(.skip, schedule.rawValue, number))
+    return .scan(keys, reversed: false, limit: Int(SkipHistory.maximum), bytes: Page.maxBytes)
+  }
+
+  /// Returns all ranges, oldest first, or nil if a record of `read` cannot be decoded.
+  package func ranges(_ records: [StoreRecord]) -> [(number: UInt64, range: SkipRange)]? {
+    var ranges: [(number: UInt64, range: SkipRange)] = []
+    for stored in records {
+      var record = RecordReader(stored.value)
+      let (format, range) = (record.byte(), SkipRange(from: &record))
+      guard format == 1, !record.isDamaged, let number = Keys.secondID(stored.key) else {
+        return nil
+      }
+      ranges.append((number.rawValue, range))
+    }
+    return ranges + [(number, newest)]
+  }
 }
 
 extension SkipRange {
-  fileprivate func isMadeUp(by operation: OperationRecord) -> Bool {
+  package func isMadeUp(by operation: OperationRecord) -> Bool {
     let backfill = operation.spec.backfill
     return backfill.start <= first && last < backfill.end && operation.skipped == 0
       && backfill.runsExcluded == (reason == .excluded)

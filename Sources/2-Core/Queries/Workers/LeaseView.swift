@@ -112,6 +112,11 @@ extension Rendering {
     } else {
       lease.due = DueTime(dueTime: grant.due, fireTime: grant.created)
     }
+    if let due = grant.scheduled?.value.due, due != lease.due?.dueTime {
+      lease.due?.dueTime = due
+      lease.due?.jitteredTime = nil
+    }
+    lease.due?.utcOffset = grant.utcOffset
     lease.due?.grantTime = grant.granted
     return lease.encoded()
   }

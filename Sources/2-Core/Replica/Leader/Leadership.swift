@@ -53,6 +53,8 @@ struct Leadership: Sendable {
   /// When to look for the next step of an operation. Nil while no operation is running.
   var nextStepAt: Monotonic?
   var isStepBeingRead = false
+  /// The kind of the command that the last step has produced, or is being read for.
+  var stepKind = CommandKind.operationStep
   /// The operation that took the last step.
   var lastOperation = RecordID.none
   var consumers = ConsumerPlanner()

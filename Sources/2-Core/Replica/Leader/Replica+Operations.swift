@@ -5,7 +5,8 @@ import StateMachine
 import Units
 
 /// The leader advances the operations in turn, one step at a time. Everything that it needs is in
-/// the replicated state, so the next leader can continue where this one stopped.
+/// the replicated state, so the next leader can continue where this one stopped. After an upgrade, the
+/// seeding of scheduled times takes every other turn.
 extension Replica {
   /// How soon to check again if all operations are waiting.
   private static let operationPoll = TimeSpan.milliseconds(20)
@@ -14,13 +15,20 @@ extension Replica {
     guard isLeader, !leadership.isStepBeingRead, !leadership.tasksInProgress.contains(.operation)
     else { return }
     let running = machine.operations.running
-    guard !running.isEmpty else {
+    guard !running.isEmpty || machine.schedules.times.seeding != nil else {
       leadership.nextStepAt = nil
       return
     }
     guard now >= leadership.nextStepAt ?? now else { return }
     leadership.nextStepAt = now + Replica.operationPoll
     guard leadership.reading != nil else { return }
+    if machine.heldSince == nil, leadership.stepKind != .seedTimes || running.isEmpty,
+      let step = scheduler.seedingStep(of: machine)
+    {
+      (leadership.isStepBeingRead, leadership.stepKind) = (true, .seedTimes)
+      return continueStep(step, of: leadership.term)
+    }
+    leadership.stepKind = .operationStep
     let (time, last) = (stampTime(), leadership.lastOperation)
     for id in running.filter({ $0 > last }) + running.filter({ $0 <= last }) {
       guard let operation = machine.operations[id], !operation.spec.grows || space.bound == .normal,
@@ -31,8 +39,8 @@ extension Replica {
       switch work {
       case .query(let step): return continueStep(step, of: leadership.term)
       case .dueTimes(let schedule, let maximum):
-        let step = scheduler.step(of: operation, schedule, maximum: maximum, zones: machine.zones)
-        return continueStep(.answer(step.encoded()), of: leadership.term)
+        let step = scheduler.step(of: operation, schedule, maximum: maximum, in: machine)
+        return continueStep(step, of: leadership.term)
       }
     }
   }
@@ -42,6 +50,6 @@ extension Replica {
     if case .read(let list, let run) = step { return read(list, .operation(term: term, run)) }
     leadership.isStepBeingRead = false
     guard case .answer(let body) = step, mayProposeOwnWork else { return }
-    propose(Command(CommandHeader(.operationStep), body: body), .operation)
+    propose(Command(CommandHeader(leadership.stepKind), body: body), .operation)
   }
 }

@@ -1,6 +1,8 @@
+import Definitions
 import Leader
 import Queries
 import Raft
+import Scheduler
 import StateMachine
 import Units
 
@@ -156,6 +158,10 @@ extension Replica {
     guard isLeader, let index = leadership.sessions.index(of: grant.session),
       leadership.sessions[index].isAttached
     else { return }
+    var grant = grant
+    if let scheduled = grant.scheduled?.value {
+      grant.utcOffset = scheduler.utcOffset(of: scheduled, zones: machine.zones)
+    }
     let key = grant.creationKey
     let record = overlay.get(key)
     var lease: Bytes?

@@ -34,6 +34,11 @@ extension StateMachine {
       settings.idempotencyKeys = MachineSettings.defaults(at: version).idempotencyKeys
       output.put(Keys.key(.setting), settings.encoded())
     }
+    if settings.scheduledDeadLetters != 0 {
+      settings.scheduledDeadLetters = 0
+      output.put(Keys.key(.setting), settings.encoded())
+    }
+    migrateSchedules(&output)
     let migration = jobMigration
     func convert(_ definition: inout JobDefinition) {
       definition = definition.converted { migration.outcome(of: $0).job }

@@ -132,6 +132,7 @@ extension NotificationContent {
         kind == .didNotStart ? "did not run as scheduled" : "did not succeed as scheduled"
       case .stopped: "remained stopped"
       case .pauseImposed: "remained paused"
+      case .timesOwed: "still owes scheduled runs"
       case .hostLeftOut: "did not run"
       case .workSkipped: "kept skipping work"
       case .runsTwice: "ran twice"

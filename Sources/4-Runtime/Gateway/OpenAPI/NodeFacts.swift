@@ -18,6 +18,7 @@ enum NodeFacts {
     "RequeueDeadLettersRequest": ["selection"], "DiscardDeadLettersRequest": ["selection"],
     "RequeueExecutionsRequest": ["selection"], "ApplyModuleRequest": ["manifest"],
     "ReprioritizeQueueRequest": ["priority"], "BackfillScheduleRequest": ["range"],
+    "ListScheduledTimesRequest": ["schedule"], "DismissScheduledTimesRequest": ["range"],
     "ListSkipsRequest": ["schedule"], "Hello": ["name"], "AppendLogsRequest": ["chunk"],
     "CompleteExecutionRequest": ["complete"], "ExtendLeaseRequest": ["extend"],
     "FailExecutionRequest": ["fail"], "ReportProgressRequest": ["progress"],

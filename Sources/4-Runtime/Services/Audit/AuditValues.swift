@@ -31,6 +31,7 @@ struct AuditValues: Sendable {
     case .approveExecution: ApproveExecutionRequest.self
     case .refuseExecution: RefuseExecutionRequest.self
     case .skipDueTimes: SkipDueTimesRequest.self
+    case .dismissTimes: DismissScheduledTimesRequest.self
     case .startBackfill: BackfillScheduleRequest.self
     case .startReplay: ReplayEventsRequest.self
     case .startReprioritize: ReprioritizeQueueRequest.self

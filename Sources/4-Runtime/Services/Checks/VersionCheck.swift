@@ -16,12 +16,7 @@ enum VersionCheck {
         .internal, .internalError,
         "internal error: the read-only method \(method.name) was submitted as a command")
     }
-    guard since <= version else {
-      var failure = Failure(
-        .unimplemented, .unimplemented, "this feature \(newer(since, version))")
-      failure.metadata = [Failure.Entry("method", method.path)]
-      return failure
-    }
+    guard since <= version else { return failure(of: method, since: since, at: version) }
     let fields = method.requestRules.unsupportedFields(in: request, at: version)
     if fields.first?.cause == .malformed {
       return Failure(
@@ -29,6 +24,12 @@ enum VersionCheck {
         "the request is not a valid protobuf message, or is nested too deeply")
     }
     return fields.isEmpty ? nil : failure(fields, version)
+  }
+
+  static func failure(of method: Messages.Method, since: UInt32, at version: UInt32) -> Failure {
+    var failure = Failure(.unimplemented, .unimplemented, "this feature \(newer(since, version))")
+    failure.metadata = [Failure.Entry("method", method.path)]
+    return failure
   }
 
   static func failure(_ fields: [UnsupportedField], _ version: UInt32) -> Failure {

@@ -147,17 +147,11 @@ final class NotificationDetails {
       definitions.map(NotificationDetails.masked)
     } then: { [self] in
       command.jobs = $0
-      findUndoneWork(from: 0, then: done)
-    }
-  }
-
-  private func findUndoneWork(
-    from index: Int, then done: @escaping (SealNotificationsCommand) -> Void
-  ) {
-    guard index < command.jobs.count else { return done(command) }
-    node.recentRuns(of: command.jobs[index].job, for: nil) { [self] in
-      command.jobs[index].nextStep = $0.advice?.nextStep ?? ""
-      findUndoneWork(from: index + 1, then: done)
+      for (index, detail) in command.jobs.enumerated() {
+        let advice = node.readMachine { $0.adviceAboutLetters(ofJob: detail.job) }
+        command.jobs[index].nextStep = advice?.nextStep ?? ""
+      }
+      done(command)
     }
   }
 

@@ -153,7 +153,7 @@ enum OperationRequests {
     guard start < now else {
       throw .field(
         "range.start_time", .fieldInvalid,
-        "\(start) is in the future: a backfill can only cover past runs")
+        "\(start) is in the future: a backfill can only cover the times before \(now)")
     }
     guard start < backfill.end else {
       throw Refusal.endsBeforeStart("range.end_time").clientFailure
@@ -178,6 +178,7 @@ enum OperationRequests {
     }
     backfill.spacing = try OperationSpec.spacing(of: request.rate)
     backfill.stopsOnFailure = request.stopOnFailure
+    (backfill.repeats, backfill.isOwedOnly) = (request.again, request.owedOnly)
     return backfill
   }
 }

@@ -355,6 +355,22 @@ extension Refusal {
       to process the remaining items
       """
     case .operationEnded(let id): "operation \(id) has already finished"
+    case .timeTaken(let id, let other):
+      """
+      cannot requeue execution \(id), because execution \(other) is the run of the same scheduled time: \
+      wait for that run, or cancel it
+      """
+    case .scheduleOwesTimes(let schedule):
+      """
+      cannot replace the schedule '\(schedule)', because its owed times would be lost: keep its name, or \
+      first use 'clusterctl schedule backfill \(schedule) --owed' or \
+      'clusterctl schedule dismiss \(schedule)'
+      """
+    case .backfillOverlaps(let operation):
+      """
+      backfill \(operation) has yet to run times in this range: wait for it, cancel it, or choose \
+      another range
+      """
     case .superseded(let id, let newer):
       """
       execution \(id) would apply outdated state, because its listener has since received a newer \

@@ -228,8 +228,9 @@ struct HandlerPlan: Sendable {
     set("CARILLON_DEADLINE", lease.deadlineTime)
     set("CARILLON_TIMEOUT_MS", String(grant.timeout.milliseconds))
     set("CARILLON_SCHEDULE", lease.schedule.isEmpty ? lease.due?.schedule ?? "" : lease.schedule)
-    set("CARILLON_DUE", lease.due?.dueTime)
-    set("CARILLON_JITTERED_DUE", lease.due?.jitteredTime)
+    set("CARILLON_DUE", lease.due?.localText ?? "")
+    let offset = lease.due?.utcOffset ?? .zero
+    set("CARILLON_JITTERED_DUE", lease.due?.jitteredTime?.description(withOffset: offset) ?? "")
     set("CARILLON_BACKFILL", lease.due?.backfill ?? "")
     set(
       "CARILLON_LAST_OUTCOME",

@@ -13,7 +13,11 @@ struct ScheduleCommand: AsyncParsableCommand {
       CommandGroup(
         name: "Upcoming runs",
         subcommands: [SchedulePreview.self, ScheduleForecast.self, ScheduleSkip.self]),
-      CommandGroup(name: "Missed runs", subcommands: [ScheduleSkips.self, ScheduleBackfill.self]),
+      CommandGroup(
+        name: "Past runs",
+        subcommands: [
+          ScheduleTimes.self, ScheduleBackfill.self, ScheduleDismiss.self, ScheduleSkips.self,
+        ]),
     ], defaultSubcommand: ScheduleList.self, aliases: ["schedules"])
 }
 
@@ -67,6 +71,7 @@ enum ScheduleText {
         FieldLine.text("paused", "by \(People.name(pause.author))\(end(of: pause))\(note)"))
     }
     if let text = ScheduleSkip.text(schedule, now: TimeText.now()) { lines.append("skips \(text)") }
+    if let advice = owed(schedule) { lines.append(advice) }
     return lines + schedule.warnings.map { "warning: \($0)" }
   }
 
@@ -333,7 +338,7 @@ struct SchedulePause: ClusterCommand {
 struct ScheduleResume: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "resume",
-    abstract: "Resume a schedule. Runs that were scheduled during the pause are skipped.",
+    abstract: "Resume a schedule. The times during the pause do not run.",
     discussion: """
       Examples:
         clusterctl schedule resume nightly
@@ -349,6 +354,7 @@ struct ScheduleResume: ClusterCommand {
       Methods.ScheduleService.resumeSchedule, ResumeScheduleRequest(schedule: schedule))
     Printer(format: cluster.output).object(resumed, name: resumed.id) {
       ["schedule \(resumed.name) of \(resumed.job) resumed"]
+        + [ScheduleText.owed(resumed)].compactMap { $0 }
     }
   }
 }
@@ -368,13 +374,18 @@ struct ScheduleDelete: ClusterCommand {
   var schedule: String
 
   func run(on cluster: Cluster) async throws {
-    try confirmation.ask("delete schedule \(schedule)")
-    var owned: Job?
+    var (owned, owed): (Job?, UInt64) = (nil, 0)
     do {
-      owned = try await ownedJob(on: cluster)
+      let stored: Schedule = try await cluster.read(
+        Methods.ScheduleService.getSchedule, GetScheduleRequest(schedule: schedule))
+      let job: Job = try await cluster.read(
+        Methods.JobService.getJob, GetJobRequest(job: stored.job))
+      (owned, owed) = (job.owner.isEmpty ? nil : job, stored.owedTimes)
     } catch let problem as Problem where problem.status == .missing {
       // The deletion itself reports what is missing.
     }
+    let loss = owed == 0 ? "" : ", and give up its \(NumberText.count(owed, "owed time"))"
+    try confirmation.ask("delete schedule \(schedule)\(loss)")
     let _: Empty = try await cluster.write(
       Methods.ScheduleService.deleteSchedule, DeleteScheduleRequest(schedule: schedule))
     Terminal.print("schedule \(schedule) deleted")
@@ -385,13 +396,5 @@ struct ScheduleDelete: ClusterCommand {
       schedule, the next sync or apply creates it again
       """
     ])
-  }
-
-  /// Returns the schedule's job if it has an owner. The response to a deletion cannot hold a warning.
-  private func ownedJob(on cluster: Cluster) async throws -> Job? {
-    let stored: Schedule = try await cluster.read(
-      Methods.ScheduleService.getSchedule, GetScheduleRequest(schedule: schedule))
-    let job: Job = try await cluster.read(Methods.JobService.getJob, GetJobRequest(job: stored.job))
-    return job.owner.isEmpty ? nil : job
   }
 }

@@ -56,7 +56,7 @@ enum ScheduleOptions: FlagTable {
       "What to do during the previous run, or another run with the same values. Default: skip."),
     FlagRow(
       "buffer_limit", "buffer-limit",
-      "With '--overlap buffer-all': the maximum number of runs that wait for their turn. Default: 1000."
+      "With '--catch-up each': the maximum number of runs that wait for their turn. Default: 1000."
     ),
     FlagRow(
       "lateness", "lateness",
@@ -67,14 +67,15 @@ enum ScheduleOptions: FlagTable {
     FlagRow(
       "catch_up", "catch-up",
       """
-      Which runs to start afterwards if some were missed, for example during an outage. Default: latest.
+      Which times must still run after an outage, a drain or a failure. Default: latest.
       """),
     FlagRow(
       "catch_up_window", "catch-up-window",
-      "Never start missed runs that are older than this. Default: the cluster's setting."),
+      "After the cluster's outage, start no older time than this. Default: the cluster's setting."
+    ),
     FlagRow(
       "catch_up_limit", "catch-up-limit",
-      "With '--catch-up each': the maximum number of missed runs to start. Default: 100."),
+      "With '--catch-up each': the maximum number of runs to start after an outage. Default: 100."),
     FlagRow(
       "content_type", "content-type", "The content type of the payload. Default: application/json.",
       valueName: "type"),

@@ -7,6 +7,8 @@ struct ScheduleTrigger: ClusterCommand {
     commandName: "trigger",
     abstract: "Run a schedule's job now, without affecting its scheduled runs.",
     discussion: """
+      If the schedule owes times and you pass no values, the run is for the newest of those times.
+
       Examples:
         clusterctl schedule trigger nightly
         clusterctl schedule trigger sync-inventory/default -o name
@@ -65,6 +67,7 @@ struct ScheduleTrigger: ClusterCommand {
       return fired.execution.isEmpty
         ? ["the run will start when the schedule's current execution has finished"]
         : ["execution \(fired.execution)"]
+          + (fired.dueTime.map { ["it runs the owed time \(TimeText.utc($0))"] } ?? [])
     }
   }
 }

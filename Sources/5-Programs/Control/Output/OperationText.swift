@@ -84,7 +84,8 @@ enum OperationText {
       lines.append(
         "to resume the backfill: clusterctl schedule backfill \(backfill.subject) "
           + "--from \(TimeText.utc(start)) --until \(TimeText.utc(end))"
-          + (backfill.error?.reason == "RUNS_FAILED" ? " --stop-on-failure" : ""))
+          + (backfill.error?.reason == "RUNS_FAILED" ? " --stop-on-failure" : "")
+          + (backfill.again ? " --again" : backfill.owedOnly ? " --owed" : ""))
     }
     return lines
   }

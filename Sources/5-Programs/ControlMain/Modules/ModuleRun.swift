@@ -83,11 +83,19 @@ struct ModuleRun: AsyncParsableCommand {
       throw Problem("--event applies only to listeners, not to jobs", status: .usage)
     }
     let now = TimeText.now()
+    let parser = MomentText.local(.past, now: now)
+    let scheduled = try due.map { try parser.read($0, "--due").local }
     var lease = local.lease(
       payload: try local.payload(ModuleRun.json(payload, "--payload"), adding: parameters),
       config: try config.map { try ModuleRun.json($0, "--config") }, event: event,
-      due: try due.map { try MomentText.local(.past, now: now).read($0, "--due").local } ?? now,
+      due: scheduled ?? now,
       now: now)
+    // The handler sees the date and the time of day that were given.
+    if let scheduled, let text = due?.replacing(#/(Z|[+-]\d\d:\d\d)$/#, with: ""),
+      case .wall(let wall)? = DurationText.moment(text, now: now)
+    {
+      lease.due?.utcOffset = wall - scheduled
+    }
     lease.host = host
     lease.children = try result.map {
       let given = try Label(flag: $0, of: "--result")

@@ -121,7 +121,6 @@ struct Setting {
       "lateness": "delay until a run is missed, for new schedules",
       "catch_up_window": "how far back new schedules catch up",
       "retention.keep_last": "runs always kept per job and outcome (auto: 3)",
-      "scheduled_dead_letters": "dead letters of scheduled runs kept per job",
       "event_retention.age": "how long events are kept",
       "event_retention.count": "maximum number of events to keep",
       "event_retention.bytes": "maximum total size of events",

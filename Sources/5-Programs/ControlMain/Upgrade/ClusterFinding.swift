@@ -1,4 +1,5 @@
 internal import Control
+internal import Definitions
 internal import GRPC
 internal import Messages
 internal import Sandbox
@@ -18,7 +19,7 @@ struct ClusterFinding: Hashable {
   static func all(of input: UpgradeInput) -> [ClusterFinding] {
     let rules: [(UpgradeInput) -> ClusterFinding?] = [
       openCluster, closedCluster, exposedKeys, oldNodes, oldWorkers, unreadModules, django,
-      sshHosts, idempotencyKeys, deadLetters,
+      sshHosts, idempotencyKeys, datedSchedules, zonedSchedules,
       fieldsWithoutEffect,
     ]
     return rules.compactMap { $0(input) } + ChangedDefault.findings(input)
@@ -141,16 +142,39 @@ extension ClusterFinding {
         """)
   }
 
-  private static func deadLetters(_ input: UpgradeInput) -> ClusterFinding? {
-    // A state from before the setting existed shows 0.
-    guard [0, 1_000_000].contains(input.settings.scheduledDeadLetters) else { return nil }
+  private static func datedSchedules(_ input: UpgradeInput) -> ClusterFinding? {
+    let dated = input.schedules.filter { name, schedules in
+      schedules.contains { $0.catchUp == .each }
+        || Job.mentionsScheduledTime(name) { key in
+          input.jobs[key] ?? input.jobs.values.first { $0.id == key }
+        }
+    }
+    let changed = dated.flatMap { name, schedules in
+      schedules.filter { $0.catchUp == .latest }.map { "\(name)/\($0.name)" }
+    }
+    guard !changed.isEmpty, !input.isUpgraded else { return nil }
     return ClusterFinding(
-      code: "SCHEDULED_DEAD_LETTERS", needsAction: false,
+      code: "CATCH_UP_EACH", needsAction: false,
       text: """
-        The setting scheduled_dead_letters has its earlier default of 1,000,000, whereas a new cluster \
-        has 10. The upgrade keeps it, because a lower value deletes dead letters. To lower it, run \
-        'clusterctl settings reset scheduled_dead_letters'.
-        """)
+        These schedules get 'catchUp: each', because their jobs mention CARILLON_DUE or have another such \
+        schedule. Their missed and failed times are then owed until they run or you dismiss them. The \
+        upgrade starts no past time. If only the latest time matters, set 'catchUp: latest' afterwards.
+        """, subjects: changed.sorted())
+  }
+
+  private static func zonedSchedules(_ input: UpgradeInput) -> ClusterFinding? {
+    // A script or a function may read the time without the job's command showing it.
+    let zoned = input.schedules.flatMap { name, schedules in
+      schedules.filter { !["", "UTC"].contains($0.zone) }.map { "\(name)/\($0.name)" }
+    }
+    guard !zoned.isEmpty, !input.isUpgraded else { return nil }
+    return ClusterFinding(
+      code: "DUE_OFFSET", needsAction: false,
+      text: """
+        For these schedules, CARILLON_DUE and Python's context.due get the offset of the time zone, \
+        not UTC. A job that takes its date from them may skip or repeat a date once. To keep the UTC \
+        date, use date -u -d "$CARILLON_DUE" +%F.
+        """, subjects: zoned.sorted())
   }
 
   private static func fieldsWithoutEffect(_ input: UpgradeInput) -> ClusterFinding? {

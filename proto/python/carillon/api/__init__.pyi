@@ -400,6 +400,7 @@ class JobHealth(_Message):
     HOST_LEFT_OUT: _b.int
     WORK_SKIPPED: _b.int
     RUNS_TWICE: _b.int
+    TIMES_OWED: _b.int
     state: _b.int
     reason: _b.int
     message: _b.str
@@ -1250,6 +1251,8 @@ class Operation(_Message):
     live_runs: _b.int
     failed_runs: _containers.RepeatedCompositeFieldContainer[_api.Operation.FailedRun]
     remaining_range: _api.TimeRange
+    again: _b.bool
+    owed_only: _b.bool
     def __init__(_self, *,
         id: _b.str | None = ...,
         kind: _b.int | _b.str | None = ...,
@@ -1277,6 +1280,8 @@ class Operation(_Message):
         live_runs: _b.int | None = ...,
         failed_runs: _t.Iterable[_api.Operation.FailedRun | _b.dict[_b.str, _t.Any]] | None = ...,
         remaining_range: _api.TimeRange | _b.dict[_b.str, _t.Any] | None = ...,
+        again: _b.bool | None = ...,
+        owed_only: _b.bool | None = ...,
     ) -> None: ...
 class GetOperationRequest(_Message):
     operation: _b.str
@@ -1378,6 +1383,8 @@ class Schedule(_Message):
     live_executions: _b.int
     next_run_skipped: _b.bool
     authors: _containers.RepeatedScalarFieldContainer[_b.str]
+    owed_times: _b.int
+    catch_up_by_upgrade: _b.bool
     def __init__(_self, *,
         name: _b.str | None = ...,
         id: _b.str | None = ...,
@@ -1426,6 +1433,8 @@ class Schedule(_Message):
         live_executions: _b.int | None = ...,
         next_run_skipped: _b.bool | None = ...,
         authors: _t.Iterable[_b.str] | None = ...,
+        owed_times: _b.int | None = ...,
+        catch_up_by_upgrade: _b.bool | None = ...,
     ) -> None: ...
 class Interval(_Message):
     Unit: _Enum
@@ -1545,10 +1554,12 @@ class TriggerScheduleResponse(_Message):
     execution: _b.str
     skipped: _b.bool
     reason: _b.str
+    due_time: _timestamp.Timestamp
     def __init__(_self, *,
         execution: _b.str | None = ...,
         skipped: _b.bool | None = ...,
         reason: _b.str | None = ...,
+        due_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 class SkipDueTimesRequest(_Message):
     schedule: _b.str
@@ -1611,6 +1622,8 @@ class BackfillScheduleRequest(_Message):
     validate_only: _b.bool
     skip: _b.str
     stop_on_failure: _b.bool
+    again: _b.bool
+    owed_only: _b.bool
     def __init__(_self, *,
         schedule: _b.str | None = ...,
         range: _api.TimeRange | _b.dict[_b.str, _t.Any] | None = ...,
@@ -1619,6 +1632,8 @@ class BackfillScheduleRequest(_Message):
         validate_only: _b.bool | None = ...,
         skip: _b.str | None = ...,
         stop_on_failure: _b.bool | None = ...,
+        again: _b.bool | None = ...,
+        owed_only: _b.bool | None = ...,
     ) -> None: ...
 class PreviewScheduleRequest(_Message):
     schedule: _b.str
@@ -1704,6 +1719,92 @@ class ListSkipsResponse(_Message):
     def __init__(_self, *,
         skips: _t.Iterable[_api.Skip | _b.dict[_b.str, _t.Any]] | None = ...,
         next_page_token: _b.str | None = ...,
+    ) -> None: ...
+class ScheduledTimes(_Message):
+    State: _Enum
+    STATE_UNSPECIFIED: _b.int
+    OPEN: _b.int
+    DONE: _b.int
+    FAILED: _b.int
+    MISSED: _b.int
+    SKIPPED: _b.int
+    DISMISSED: _b.int
+    first_time: _timestamp.Timestamp
+    last_time: _timestamp.Timestamp
+    count: _b.int
+    state: _b.int
+    reason: _b.str
+    execution: _b.str
+    owed: _b.bool
+    queued: _b.bool
+    local_first: _b.str
+    local_last: _b.str
+    def __init__(_self, *,
+        first_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        last_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        count: _b.int | None = ...,
+        state: _b.int | _b.str | None = ...,
+        reason: _b.str | None = ...,
+        execution: _b.str | None = ...,
+        owed: _b.bool | None = ...,
+        queued: _b.bool | None = ...,
+        local_first: _b.str | None = ...,
+        local_last: _b.str | None = ...,
+    ) -> None: ...
+class ListScheduledTimesRequest(_Message):
+    page_size: _b.int
+    page_token: _b.str
+    schedule: _b.str
+    range: _api.TimeRange
+    states: _containers.RepeatedScalarFieldContainer[_b.int]
+    owed_only: _b.bool
+    month: _b.str
+    def __init__(_self, *,
+        page_size: _b.int | None = ...,
+        page_token: _b.str | None = ...,
+        schedule: _b.str | None = ...,
+        range: _api.TimeRange | _b.dict[_b.str, _t.Any] | None = ...,
+        states: _t.Iterable[_b.int | _b.str] | None = ...,
+        owed_only: _b.bool | None = ...,
+        month: _b.str | None = ...,
+    ) -> None: ...
+class ListScheduledTimesResponse(_Message):
+    class Day(_Message):
+        date: _b.str
+        range: _api.TimeRange
+        state: _b.int
+        count: _b.int
+        owed: _b.int
+        def __init__(_self, *,
+            date: _b.str | None = ...,
+            range: _api.TimeRange | _b.dict[_b.str, _t.Any] | None = ...,
+            state: _b.int | _b.str | None = ...,
+            count: _b.int | None = ...,
+            owed: _b.int | None = ...,
+        ) -> None: ...
+    times: _containers.RepeatedCompositeFieldContainer[_api.ScheduledTimes]
+    next_page_token: _b.str
+    days: _containers.RepeatedCompositeFieldContainer[_api.ListScheduledTimesResponse.Day]
+    unknown: _containers.RepeatedCompositeFieldContainer[_api.TimeRange]
+    def __init__(_self, *,
+        times: _t.Iterable[_api.ScheduledTimes | _b.dict[_b.str, _t.Any]] | None = ...,
+        next_page_token: _b.str | None = ...,
+        days: _t.Iterable[_api.ListScheduledTimesResponse.Day | _b.dict[_b.str, _t.Any]] | None = ...,
+        unknown: _t.Iterable[_api.TimeRange | _b.dict[_b.str, _t.Any]] | None = ...,
+    ) -> None: ...
+class DismissScheduledTimesRequest(_Message):
+    schedule: _b.str
+    range: _api.TimeRange
+    validate_only: _b.bool
+    def __init__(_self, *,
+        schedule: _b.str | None = ...,
+        range: _api.TimeRange | _b.dict[_b.str, _t.Any] | None = ...,
+        validate_only: _b.bool | None = ...,
+    ) -> None: ...
+class DismissScheduledTimesResponse(_Message):
+    count: _b.int
+    def __init__(_self, *,
+        count: _b.int | None = ...,
     ) -> None: ...
 class Calendar(_Message):
     name: _b.str
@@ -2108,6 +2209,7 @@ class DueTime(_Message):
     grant_time: _timestamp.Timestamp
     stands_for: _b.int
     backfill: _b.str
+    utc_offset: _duration.Duration
     def __init__(_self, *,
         schedule: _b.str | None = ...,
         due_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
@@ -2116,6 +2218,7 @@ class DueTime(_Message):
         grant_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         stands_for: _b.int | None = ...,
         backfill: _b.str | None = ...,
+        utc_offset: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 class ExecutionProgress(_Message):
     percent: _b.int
@@ -6082,7 +6185,6 @@ class Settings(_Message):
     warnings: _containers.RepeatedScalarFieldContainer[_b.str]
     no_default_masking: _b.bool
     confine_roles: _b.bool
-    scheduled_dead_letters: _b.int
     log_bucket: _api.LogBucket
     backups: _api.BackupSettings
     def __init__(_self, *,
@@ -6116,7 +6218,6 @@ class Settings(_Message):
         warnings: _t.Iterable[_b.str] | None = ...,
         no_default_masking: _b.bool | None = ...,
         confine_roles: _b.bool | None = ...,
-        scheduled_dead_letters: _b.int | None = ...,
         log_bucket: _api.LogBucket | _b.dict[_b.str, _t.Any] | None = ...,
         backups: _api.BackupSettings | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
@@ -7366,6 +7467,8 @@ class ScheduleService:
     BackfillSchedule: _Method[BackfillScheduleRequest, Operation]
     PreviewSchedule: _Method[PreviewScheduleRequest, PreviewScheduleResponse]
     ListSkips: _Method[ListSkipsRequest, ListSkipsResponse]
+    ListScheduledTimes: _Method[ListScheduledTimesRequest, ListScheduledTimesResponse]
+    DismissScheduledTimes: _Method[DismissScheduledTimesRequest, DismissScheduledTimesResponse]
     CreateCalendar: _Method[CreateCalendarRequest, Calendar]
     GetCalendar: _Method[GetCalendarRequest, Calendar]
     ListCalendars: _Method[ListCalendarsRequest, ListCalendarsResponse]

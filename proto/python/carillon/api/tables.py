@@ -117,5 +117,7 @@ DELETED = (
          'exact_integers': 'A function receives integers beyond 2^53 as `bigint`; convert them '
                            'with `Number()` if needed.'},
  'FlowStep': {'retry_scope': "To retry each command of a sub-flow, put `retries` on the sub-flow's "
-                             'own steps.'}}
+                             'own steps.'},
+ 'Settings': {'scheduled_dead_letters': 'Set `catchUp: each` on the schedules whose failed times '
+                                        'must all be kept.'}}
 )

@@ -127,7 +127,7 @@ extension StateMachine {
       guard changesTimes else { continue }
       schedules[index].number += 1
       noteSkipRequest(of: index, &output)
-      if schedules[index].isActive { schedules[index].next = nil }
+      if schedules[index].isDeciding { schedules[index].next = nil }
       schedules.refresh(index)
       putSchedule(index, &output)
     }

@@ -26,6 +26,9 @@ extension StateMachine {
   /// Brings a job back into service. Its schedules continue from the current time, as after a
   /// pause.
   mutating func resumeJob(_ slot: Int32, _ output: inout ApplyOutput) {
+    for index in jobs[job: slot].schedules.compactMap(schedules.index(of:)) {
+      passOver(through: time, of: index, &output)
+    }
     jobs[job: slot].deletion = .none
     updateWatch(of: slot, isResumed: true, &output)
     jobs[job: slot].updated = time

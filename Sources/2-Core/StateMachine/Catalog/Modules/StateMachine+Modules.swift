@@ -47,6 +47,10 @@ extension StateMachine {
     module.isEnabled = enables
     let plan = isSame ? ModulePlan() : planRegistration(of: module, since: old)
     try checkLimits(of: plan, isEnabled: enables)
+    for item in plan.items {
+      try checkNothingIsOwed(
+        by: item.removedSchedules, ofJob: item.slot, adding: item.schedules.map(\.name))
+    }
     try checkSteps(of: module.definitions, without: old.definitions.map(\.name))
     try checkEventTypes(of: module)
     for (index, item) in plan.items.enumerated() {

@@ -63,6 +63,7 @@ extension StateMachine {
     } else {
       slot = create(item.definition, module: module.id, principal: principal, &output)
     }
+    let past = firstTime(of: item.removedSchedules, ofJob: slot)
     for change in item.schedules {
       switch (change, scheduleIndex(of: slot, change.name)) {
       case (.setDefault(let expression, let zone), _):
@@ -78,6 +79,7 @@ extension StateMachine {
       case (.remove, nil): break
       }
     }
+    inheritPast(since: past, ofJob: slot, &output)
     return slot
   }
 

@@ -150,3 +150,9 @@ extension MachineSettings {
     return settings
   }
 }
+
+extension ModulePlan.Item {
+  var removedSchedules: [String] {
+    schedules.compactMap { if case .remove(let name) = $0 { name } else { nil } }
+  }
+}

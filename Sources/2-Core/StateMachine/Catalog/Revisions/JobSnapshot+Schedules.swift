@@ -50,6 +50,7 @@ extension ScheduleState {
     var result = definition
     result.enabledState = other.enabledState.restoring(enabledState)
     (result.isPaused, result.isPausePermanent) = (other.isPaused, other.isPausePermanent)
+    if other.hasEachByUpgrade, catchUp == .latest { result.catchUp = .all }
     (result.note, result.pausedBy) = (other.note, other.pausedBy)
     (result.pausedUntil, result.fired) = (other.pausedUntil, other.fired)
     return result

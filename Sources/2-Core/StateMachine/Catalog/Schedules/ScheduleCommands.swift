@@ -33,6 +33,9 @@ public struct FireCommand: Hashable, Sendable {
   public var excludedUntil = Instant.epoch
   /// Whether a newer run is due as well. Such a command has no exclusions. See `newestLateRun`.
   public var isOvertaken = false
+  /// From machine version 13 on, the times themselves if there are several. The newest may be missing
+  /// unless the schedule needs each time.
+  package var pieces: [TimePiece] = []
 
   public struct Excluded: Hashable, Sendable {
     var times: ClosedRange<Instant>
@@ -79,6 +82,11 @@ public struct FireCommand: Hashable, Sendable {
 
   public func encoded() -> Bytes {
     var record = RecordWriter(capacity: 80)
+    // Format 4 puts the pieces in front of a command of another format.
+    if !pieces.isEmpty {
+      record.byte(4)
+      TimePiece.write(pieces, to: &record)
+    }
     let isExtended = excluded != nil || excludedUntil != .epoch
     record.byte(isExtended ? 2 : isOvertaken ? 3 : 1)
     if isExtended { writeExclusions(to: &record) }
@@ -102,7 +110,8 @@ public struct FireCommand: Hashable, Sendable {
   /// Returns nil if the bytes are not a valid command.
   public init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
-    let format = record.byte()
+    var format = record.byte()
+    if format == 4 { (pieces, format) = (TimePiece.read(from: &record), record.byte()) }
     guard (1...3).contains(format) else { return nil }
     isOvertaken = format == 3
     if format == 2 {

@@ -96,6 +96,7 @@ extension StateMachine {
     }
     output.delete(Keys.key(.schedule, item.id))
     deleteSkips(item.skips, of: item.id, &output)
+    schedules.times.remove(item.id, of: removal.job, &output)
   }
 
   mutating func advanceRemovals(_ output: inout ApplyOutput) {

@@ -35,12 +35,16 @@ extension StateMachine {
   }
 
   /// Makes a requeued execution take turns with the runs of its schedule, unless they may overlap.
-  mutating func addRequeue(_ slot: Int32, toSchedule id: RecordID, _ output: inout ApplyOutput) {
-    guard let index = schedules.index(of: id), schedules[index].overlap != .allow else { return }
-    let waits = occupant(of: index) != nil
+  /// - Parameter role: a backfill's role if the requeue is one of its runs.
+  mutating func addRequeue(
+    _ slot: Int32, toSchedule id: RecordID, as role: ScheduleRole, _ output: inout ApplyOutput
+  ) {
+    guard let index = schedules.index(of: id), schedules[index].overlap != .allow || role.isBackfill
+    else { return }
+    let waits = role == .requeue && occupant(of: index) != nil
     schedules[index].live.append(executions[slot].id)
     changeWaiting(slot, &output) {
-      ($0.schedule, $0.role) = (id, .requeue)
+      ($0.schedule, $0.role) = (id, role)
       if waits { $0.blocks.insert(.overlap) }
     }
   }
@@ -68,21 +72,31 @@ extension StateMachine {
     schedules[index].live.contains { parentExecution(of: $0)?.role == .requeue }
   }
 
-  /// If each date has work of its own, repairing one must not cost another, so a requeue counts as a
-  /// backfill.
-  func overlapRole(_ role: ScheduleRole, in index: Int) -> ScheduleRole {
-    guard role == .requeue, version.follows(settled: .requeuesSpareDates),
-      let job = jobs.slot(of: schedules[index].job), dependsOnDate(jobs[job: job].name)
-    else { return role }
-    return .backfill
+  /// Returns the policy for a scheduled time that finds a live execution with this role.
+  func policy(_ overlap: OverlapPolicy, behind role: ScheduleRole, in index: Int) -> OverlapPolicy {
+    let waits =
+      version.follows(.scheduledTimes) && schedules[index].needsEachTime
+      && (overlap == .skip || overlap == .bufferOne)
+    return waits ? .bufferAll : overlap.behind(overlapRole(role, in: index))
   }
 
-  /// Whether the overlap policy would skip a run of the schedule that became due now.
+  /// If each time has work of its own, repairing one must not cost another, so a requeue counts as a
+  /// backfill.
+  func overlapRole(_ role: ScheduleRole, in index: Int) -> ScheduleRole {
+    guard role == .requeue, version.follows(settled: .requeuesSpareDates) else { return role }
+    let needsEach =
+      version.follows(.scheduledTimes)
+      ? schedules[index].needsEachTime
+      : jobs.slot(of: schedules[index].job).map { dependsOnDate(jobs[job: $0].name) } == true
+    return needsEach ? .backfill : role
+  }
+
+  /// Whether the overlap policy would skip a run of the schedule if another became due now.
   public func skipsForOverlap(schedule id: RecordID) -> Bool {
     guard let index = schedules.index(of: id), let other = obstacle(toSchedule: index) else {
       return false
     }
-    return schedules[index].overlap.behind(overlapRole(other.role, in: index)) == .skip
+    return policy(schedules[index].overlap, behind: other.role, in: index) == .skip
       && jobs.slot(of: schedules[index].job).map(isWatched(job:)) != true
   }
 }

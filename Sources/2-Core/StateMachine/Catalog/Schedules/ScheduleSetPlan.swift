@@ -45,6 +45,7 @@ extension StateMachine {
       let slot = jobs.slot(named: message.job).flatMap { jobs[job: $0].isHidden ? nil : $0 }
       let old = schedule(named: state.name, ofJob: slot)
       state.enabledState = (old?.enabledState ?? .enabled).applying(message.enabled)
+      if old?.hasEachByUpgrade == true, message.catchUp == .unspecified { state.catchUp = .all }
       wanted[message.job]?.append((state, path))
     }
     return wanted
@@ -74,6 +75,7 @@ extension StateMachine {
       plan.changedFields += fields.map { "schedules.\(new.name)\($0)" }
     }
     plan.removed = ids.compactMap { schedule($0)?.name }.filter { !names.contains($0) }
+    try checkNothingIsOwed(by: plan.removed, ofJob: slot, adding: plan.written.map(\.name))
     plan.changedFields += plan.removed.map { "schedules.\($0)" }
     plan.growth = wanted.count - ids.count
     return plan
@@ -82,6 +84,7 @@ extension StateMachine {
   mutating func setSchedules(
     _ plan: ScheduleSetPlan, ofJob slot: Int32, principal: String, _ output: inout ApplyOutput
   ) {
+    let past = firstTime(of: plan.removed, ofJob: slot)
     for name in plan.removed {
       guard let index = scheduleIndex(of: slot, name) else { continue }
       removeSchedule(at: index, principal: principal, &output)
@@ -93,6 +96,7 @@ extension StateMachine {
         createSchedule(new, job: slot, principal: principal, &output)
       }
     }
+    inheritPast(since: past, ofJob: slot, &output)
   }
 
   /// Returns the schedules that an apply or a rollback gives to its jobs, or nil if the command does not

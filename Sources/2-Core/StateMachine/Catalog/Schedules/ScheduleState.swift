@@ -52,16 +52,21 @@ public struct ScheduleState: Sendable, Hashable {
   var isDisabledByFile = false
   public internal(set) var isPaused = false
   package var isPausePermanent = false
+  /// Whether the times of the current pause become owed as they pass. Others are recorded at its end.
+  var owesPausedTimes = false
   public internal(set) var note = ""
   public internal(set) var overlap = OverlapPolicy.skip
   public internal(set) var catchUp = CatchUpPolicy.latest
+  /// Whether the upgrade to machine version 13 has chosen `catchUp`. A definition that does not state
+  /// the policy then keeps it.
+  package var hasEachByUpgrade = false
   /// The maximum number of missed runs that `CatchUpPolicy.all` starts.
   public internal(set) var catchUpLimit: UInt32 = 100
   /// The maximum age at which a missed run is still started.
   public internal(set) var catchUpWindow = TimeSpan.hours(24)
   /// A scheduled time that is decided within this duration counts as late rather than missed.
   public internal(set) var lateness = TimeSpan.seconds(60)
-  /// The maximum number of runs that BUFFER_ALL holds.
+  /// The maximum number of runs that wait for their turn.
   public internal(set) var bufferLimit: UInt32 = 1_000
   public internal(set) var contentType = ""
   /// The maximum number of runs; 0 means no limit.
@@ -113,7 +118,8 @@ public struct ScheduleState: Sendable, Hashable {
   public internal(set) var buffered: [Buffered] = []
   /// The history of skipped runs. It is nil until a run is skipped.
   package var skips: SkipHistory?
-  package var leftOut: [LeftOut] = []
+  /// Empty from machine version 13 on.
+  var leftOut: [LeftOut] = []
   /// The last scheduled time that a freeze skipped and that was run afterwards.
   var madeUpThrough = Instant.epoch
   /// The schedule's live executions, oldest first. The list is rebuilt from the executions at load
@@ -162,11 +168,19 @@ public struct ScheduleState: Sendable, Hashable {
   /// The value of `pausedBy` after a failed run has paused the schedule.
   package static let authorOfFailurePause = "pause_on_failure"
 
+  /// Stored in place of `catchUp`.
+  private static let eachByUpgrade: UInt8 = 4
+
   public init() {}
 
   /// Whether the schedule can become due.
   public var isActive: Bool {
     isEnabled && !isPaused && !isSuspended && (runs == 0 || fired < runs)
+  }
+
+  /// Whether the leader decides the schedule's times as they pass.
+  var isDeciding: Bool {
+    isEnabled && (!isPaused || owesPausedTimes) && !isSuspended && (runs == 0 || fired < runs)
   }
 
   /// Whether a user has asked to skip the schedule's next run.
@@ -185,6 +199,12 @@ public struct ScheduleState: Sendable, Hashable {
   func hasSameDueTimes(as other: ScheduleState) -> Bool {
     expression == other.expression && anchor == other.anchor && spread == other.spread
       && once == other.once && zone == other.zone && start == other.start && end == other.end
+  }
+
+  /// Whether the times are the same, apart from their first and their last.
+  func hasSameRecurrence(as other: ScheduleState) -> Bool {
+    expression == other.expression && spread == other.spread && zone == other.zone
+      && (!expression.utf8.starts(with: "@every".utf8) || intervalAnchor == other.intervalAnchor)
   }
 
   func encoded() -> Bytes {
@@ -209,10 +229,10 @@ public struct ScheduleState: Sendable, Hashable {
     record.time(start)
     record.time(end)
     record.byte(enabledState.rawValue)
-    record.byte(isPaused ? (isPausePermanent ? 2 : 1) : 0)
+    record.byte(isPaused ? (isPausePermanent ? 2 : owesPausedTimes ? 3 : 1) : 0)
     record.text(note)
     record.byte(overlap.rawValue)
-    record.byte(catchUp.rawValue)
+    record.byte(hasEachByUpgrade ? Self.eachByUpgrade : catchUp.rawValue)
     record.number(UInt64(catchUpLimit))
     record.duration(catchUpWindow)
     record.duration(lateness)
@@ -282,10 +302,12 @@ public struct ScheduleState: Sendable, Hashable {
     end = record.time()
     enabledState = EnabledState(rawValue: record.byte()) ?? .enabled
     let pause = record.byte()
-    (isPaused, isPausePermanent) = (pause != 0, pause == 2)
+    (isPaused, isPausePermanent, owesPausedTimes) = (pause != 0, pause == 2, pause == 3)
     note = record.text()
     overlap = OverlapPolicy(rawValue: record.byte()) ?? .skip
-    catchUp = CatchUpPolicy(rawValue: record.byte()) ?? .latest
+    let policy = record.byte()
+    hasEachByUpgrade = policy == Self.eachByUpgrade
+    catchUp = hasEachByUpgrade ? .all : CatchUpPolicy(rawValue: policy) ?? .latest
     catchUpLimit = UInt32(truncatingIfNeeded: record.number())
     catchUpWindow = record.duration()
     lateness = record.duration()

@@ -24,6 +24,8 @@ package struct ScheduleTable: Sendable {
   /// No result may depend on the additional ones, which differ after a restart.
   var buffering: [RecordID: Set<RecordID>] = [:]
 
+  package var times = TimeTable()
+
   private struct Name: PartitionKey {
     var job: RecordID
     var name: String
@@ -143,7 +145,7 @@ package struct ScheduleTable: Sendable {
         schedules[index].isListed = true
         toCompute.append(schedules[index].id)
       }
-    } else if schedules[index].isActive, let next = schedules[index].next, next != .distantFuture,
+    } else if schedules[index].isDeciding, let next = schedules[index].next, next != .distantFuture,
       schedules[index].timer != next
     {
       schedules[index].timer = next
@@ -162,11 +164,11 @@ package struct ScheduleTable: Sendable {
 
   /// Whether the timer that was set last is still valid.
   private func isTimed(_ index: Int) -> Bool {
-    schedules[index].isActive && schedules[index].next == schedules[index].timer
+    schedules[index].isDeciding && schedules[index].next == schedules[index].timer
   }
 
   private func isToCompute(_ index: Int) -> Bool {
-    schedules[index].isActive && schedules[index].next == nil
+    schedules[index].isDeciding && schedules[index].next == nil
   }
 
   /// Removes stale items at the front of both indexes, so that their first items are valid.
@@ -202,13 +204,13 @@ package struct ScheduleTable: Sendable {
   /// Whether a timer still matches its schedule's next time.
   func isLive(_ item: TimerHeap.Item) -> Bool {
     guard let index = index(of: item.id) else { return false }
-    return schedules[index].isActive && schedules[index].next == item.when
+    return schedules[index].isDeciding && schedules[index].next == item.when
   }
 
   private static func trim(_ due: inout TimerHeap, of schedules: ScheduleStorage) {
     due.rebuild { item in
       guard let index = schedules.index(of: item.id) else { return false }
-      return schedules[index].isActive && schedules[index].next == item.when
+      return schedules[index].isDeciding && schedules[index].next == item.when
     }
   }
 }

@@ -30,8 +30,10 @@ extension StateMachine {
     schedules.uncomputed(limit: limit).map { schedules[$0] }
   }
 
-  /// Whether `uncomputedSchedules` would return any schedule. O(1).
-  public var hasUncomputedSchedules: Bool { !schedules.toCompute.isEmpty }
+  /// Whether `uncomputedSchedules` or `openGaps` would return any schedule. O(1).
+  public var hasUncomputedSchedules: Bool {
+    !schedules.toCompute.isEmpty || !schedules.times.withGaps.isEmpty
+  }
 
   /// Every schedule, sorted by id. Used to find the schedules that new time zone data affects.
   public var eachSchedule: some Sequence<ScheduleState> { schedules.schedules }

@@ -22,23 +22,29 @@ extension StateMachine {
     return valuesHash(new.payload, new.contentType, of: new.job)
   }
 
+  /// Returns the hash of the values that a schedule passes to its job.
+  /// - Parameter trigger: the payload that replaces the schedule's.
+  func valuesHash(ofSchedule index: Int, trigger: ScheduleState.TriggerPayload? = nil) -> Hash128? {
+    guard let job = jobs.slot(of: schedules[index].job) else { return nil }
+    let contentType = trigger?.contentType ?? schedules[index].contentType
+    var payload = trigger?.bytes ?? schedules[index].payload
+    if let found = parameters(ofVersion: jobs[job: job].current) {
+      payload = found.addingDefaults(to: payload, contentType: contentType)
+    }
+    return valuesHash(payload, contentType, of: job)
+  }
+
   /// Returns the oldest run in progress that has the values of a schedule's run, but another origin.
   /// - Parameter trigger: the payload that replaces the schedule's.
   /// - Returns: with the role `backfill` if the schedule's run must wait instead of being skipped.
   func otherRun(beside index: Int, trigger: ScheduleState.TriggerPayload? = nil)
     -> (id: RecordID, role: ScheduleRole)?
   {
-    guard schedules.runsByValues.count > 0, let job = jobs.slot(of: schedules[index].job) else {
-      return nil
-    }
-    let contentType = trigger?.contentType ?? schedules[index].contentType
-    var payload = trigger?.bytes ?? schedules[index].payload
-    if let found = parameters(ofVersion: jobs[job: job].current) {
-      payload = found.addingDefaults(to: payload, contentType: contentType)
-    }
-    guard let ids = schedules.runsByValues[valuesHash(payload, contentType, of: job)] else {
-      return nil
-    }
+    guard schedules.runsByValues.count > 0, let job = jobs.slot(of: schedules[index].job),
+      let ids = valuesHash(ofSchedule: index, trigger: trigger).flatMap({
+        schedules.runsByValues[$0]
+      })
+    else { return nil }
     let queue = ownQueue(ofSchedule: index) ?? jobs[version: jobs[job: job].current].queue
     for id in ids.prefix(Self.maxOtherRuns) {
       guard let run = parentExecution(of: id), run.schedule != schedules[index].id,
@@ -58,8 +64,7 @@ extension StateMachine {
 
   /// Whether neither another run nor the schedule's next one would do the work of a skipped run.
   private func isIrreplaceable(_ index: Int) -> Bool {
-    schedules[index].expression.isEmpty || schedules[index].catchUp == .all
-      || jobs.slot(of: schedules[index].job).map { readsDate(jobs[job: $0].name) } == true
+    schedules[index].expression.isEmpty || schedules[index].needsEachTime
   }
 
   /// Returns the run of any origin to which a scheduled run would have to yield now.

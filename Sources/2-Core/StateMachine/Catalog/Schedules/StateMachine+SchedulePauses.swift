@@ -1,8 +1,8 @@
 import Definitions
 import Units
 
-/// Pauses and resumes schedules. No scheduled time is decided during a pause. The
-/// `schedule.resumed` event names the period that was skipped.
+/// Pauses and resumes schedules. No run starts for the times of a pause, and the `schedule.resumed`
+/// event names the period.
 extension StateMachine {
   private static let maxResumedPerEntry = 100
 
@@ -18,6 +18,16 @@ extension StateMachine {
         || isPermanent && !schedules[index].isPausePermanent
     else { return }
     keepOverdueRun(of: index, &output)
+    if version.follows(.scheduledTimes) {
+      // The earlier part of a pause keeps its meaning.
+      if schedules[index].isPaused, schedules[index].isPausePermanent != isPermanent {
+        passOver(through: time, of: index, &output)
+        (schedules[index].decided, schedules[index].next) = (
+          max(schedules[index].decided, time), nil
+        )
+      }
+      schedules[index].owesPausedTimes = schedules[index].needsEachTime && !isPermanent
+    }
     schedules[index].isPausePermanent = isPermanent
     if !schedules[index].isPaused { schedules[index].pausedSince = time }
     schedules[index].isPaused = true
@@ -66,16 +76,19 @@ extension StateMachine {
     let isOver = until != .epoch && until <= time
     let last = isOver ? until - .microseconds(1) : time
     // Only the leader can count scheduled times, so the range is recorded without a count.
-    let first = schedules[index].next ?? since
+    let recorded = schedules.times[schedules[index].id].ranges(from: since, before: last.justAfter)
+    let first =
+      recorded.first { $0.entry.reason == .paused }?.times.first ?? schedules[index].next ?? since
     if first <= last {
       recordSkip(DueTimes(first: first, last: last, count: 0), .paused, of: index, &output)
     }
+    passOver(through: last, of: index, &output)
     schedules[index].isPaused = false
     schedules.setPauseEnd(.epoch, at: index)
     expectSuccessAnew(ofJob: schedules[index].job, &output)
     extendSuccessPeriod(ofJob: schedules[index].job, from: since, to: last, &output)
     noteSkipRequest(of: index, &output)
-    schedules[index].isPausePermanent = false
+    (schedules[index].isPausePermanent, schedules[index].owesPausedTimes) = (false, false)
     schedules[index].note = ""
     schedules[index].pausedBy = ""
     schedules[index].pausedSince = .epoch

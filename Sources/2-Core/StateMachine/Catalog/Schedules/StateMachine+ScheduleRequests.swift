@@ -68,6 +68,10 @@ extension StateMachine {
     if isEnabledByOmission, version.follows(.omissionKeepsDisabled) {
       (merged.enabled, isEnabledByOmission) = (false, false)
     }
+    if schedules[index].hasEachByUpgrade, request.updateMask.isEmpty, merged.catchUp == .unspecified
+    {
+      merged.catchUp = .each
+    }
     let definition = try ScheduleState.definition(merged, settings, "schedule")
     try checkReferences(of: definition)
     if request.validateOnly {
@@ -133,10 +137,11 @@ extension StateMachine {
     let result = trigger(
       index, overlap: overlap, payload: request.payload.isEmpty ? nil : request.payload,
       contentType: request.contentType, &output)
+    let owed = schedules.times.claims[result.execution]?.time
     return answer(output) {
       TriggerScheduleResponse(
         execution: result.execution == .none ? "" : result.execution.text,
-        skipped: result.reason != nil, reason: result.reason?.name ?? ""
+        skipped: result.reason != nil, reason: result.reason?.name ?? "", dueTime: owed
       ).encoded()
     }
   }

@@ -104,7 +104,18 @@ extension StateMachine {
     new.authors = authors(of: new, after: old, by: principal)
     new.number = old.number + 1
     new.updated = time
-    if !new.hasSameDueTimes(as: old) || new.isActive && !old.isActive {
+    if new.catchUp != .all { new.hasEachByUpgrade = false }
+    if !new.hasSameDueTimes(as: old) || !new.isEnabled {
+      passOver(through: time, of: index, &output)
+    }
+    if !new.hasSameRecurrence(as: old),
+      let first = schedules.times[old.id].ranges.first?.times.first
+    {
+      // The new definition has other past times, which stand for the same work as those that have run.
+      let period = min(old.created, first, time)...time
+      changeTimes(of: index, &output) { $0.markUnknown(period) }
+    }
+    if !new.hasSameDueTimes(as: old) || new.isDeciding && !old.isDeciding {
       keepOverdueRun(of: index, &output)
       new.next = nil
       new.decided = max(old.decided, time)
@@ -112,7 +123,7 @@ extension StateMachine {
     link(&new, &output)
     if new.exclusions != old.exclusions || new.options.calendars != old.options.calendars {
       new.excludedUntil = .epoch
-      if new.isActive { new.next = nil }
+      if new.isDeciding { new.next = nil }
     }
     schedules[index] = new
     noteSkipRequest(of: index, &output)
@@ -169,6 +180,7 @@ extension StateMachine {
     let ended = versionEndedBySchedule(of: schedule.job)
     output.delete(Keys.key(.schedule, schedule.id))
     deleteSkips(schedule.skips?.stored, of: schedule.id, &output)
+    schedules.times.remove(schedule.id, of: schedule.job, &output)
     schedules.remove(at: index)
     if let job = jobs.slot(of: schedule.job) {
       jobs[job: job].schedules.removeAll { $0 == schedule.id }
@@ -234,8 +246,10 @@ extension ScheduleState {
     creator = other.creator
     authors = other.authors
     isPaused = other.isPaused
+    hasEachByUpgrade = other.hasEachByUpgrade
     isDisabledByFile = other.isDisabledByFile
     isPausePermanent = other.isPausePermanent
+    owesPausedTimes = other.owesPausedTimes
     note = other.note
     pausedBy = other.pausedBy
     pausedSince = other.pausedSince

@@ -60,7 +60,7 @@ extension FreezeState {
     record.text(endedBy)
     record.number(leftOut)
     record.number(touches)
-    if !filterText.isEmpty || makesUp || isPermanent {
+    if !filterText.isEmpty || makesUp || isPermanent || makeUpFrom != .none {
       record.text(filterText)
       record.flag(makesUp)
       record.id(makeUpFrom)

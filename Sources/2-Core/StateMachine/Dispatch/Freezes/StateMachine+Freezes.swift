@@ -73,6 +73,8 @@ extension StateMachine {
       (freeze.makesUp, freeze.makeUpFrom) = (true, RecordID(1))
       freezes.put(freeze)
       output.put(Keys.key(.freeze, freeze.id), freeze.encoded())
+    }
+    if request.makeUp && freeze.stopsSchedules || version.follows(.scheduledTimes) {
       advanceMakeUp(&output)
       freeze = freezes[freeze.id] ?? freeze
     }
@@ -91,6 +93,8 @@ extension StateMachine {
   ) {
     freeze.ended = end
     freeze.endedBy = principal
+    // The one-time runs that it has postponed can start now.
+    if version.follows(.scheduledTimes), freeze.stopsSchedules { freeze.makeUpFrom = RecordID(1) }
     put(freeze, "freeze.ended", by: principal, &output)
     let ended = freezes.all.filter { $0.ended != nil }
     // The oldest freeze is chosen by end time rather than by id, because a long freeze may still

@@ -1,7 +1,7 @@
+import Definitions
 import Units
 
-/// Starts the scheduled runs that a freeze skipped. Apply cannot compute scheduled times, so each
-/// schedule stores the skipped times that its catch-up policy would run.
+/// Starts the scheduled runs that a freeze has kept from running.
 extension StateMachine {
   /// Limits on the work of one entry.
   private static let maxMakeUpVisits = 4_096
@@ -10,7 +10,6 @@ extension StateMachine {
   /// Counts skipped runs for each freeze that covers them. One entry may skip a thousand runs, so
   /// the freezes are written only at its end.
   mutating func countFrozen(_ count: UInt64, of command: FireCommand, _ position: Int) {
-    var kept = schedules[position].leftOut
     var covering: [RecordID] = []
     for index in freezes.all.indices
     where freezes.all[index].leavesOut(command.due)
@@ -20,32 +19,39 @@ extension StateMachine {
       covering.append(id)
       freezes.count(count, of: command.schedule, at: index)
       if !entry.touchedFreezes.contains(id) { entry.touchedFreezes.append(id) }
-      let known = kept.firstIndex { $0.freeze == id } ?? kept.count
-      if known == kept.count { kept.append(ScheduleState.LeftOut(freeze: id)) }
-      kept[known].count += count
-      kept[known].last = command.requested?.newestOther ?? command.through
-      let room = max(0, Int(schedules[position].catchUpLimit) - kept[known].times.count)
-      kept[known].times += command.madeUp.prefix(room)
     }
-    kept.removeAll { item in
-      !covering.contains(item.freeze)
-        && freezes[item.freeze].map { $0.ended != nil && !$0.makesUp } ?? true
+    if !version.follows(.scheduledTimes) {
+      keepLeftOut(count, of: command, position, under: covering)
     }
-    schedules[position].leftOut = kept
   }
 
+  /// Whether `advanceMakeUp` has work.
+  var isMakingUp: Bool {
+    freezes.makingUp != nil && heldSince == nil && schedules.times.seeding == nil
+  }
+
+  /// Visits the schedules after a freeze has ended, or its missed runs were requested.
   mutating func advanceMakeUp(_ output: inout ApplyOutput) {
-    guard let id = freezes.makingUp, heldSince == nil, var freeze = freezes[id] else { return }
+    guard isMakingUp, let id = freezes.makingUp, var freeze = freezes[id] else { return }
     var index = schedules.lowerBound(freeze.makeUpFrom)
     let end = min(schedules.schedules.count, index + StateMachine.maxMakeUpVisits)
     var work = 0
     while index < end, work < StateMachine.maxMakeUpRuns {
-      if let item = schedules[index].leftOut.first(where: { $0.freeze == id }) {
-        guard entry.room > 1_024 + 2 * item.times.count * StateMachine.recordsPerEvent else {
-          break
+      let earlier = schedules[index].leftOut.first { $0.freeze == id }
+      var runs = freeze.makesUp ? missedRuns(of: index, in: freeze) : []
+      let count = earlier?.times.count ?? runs.count
+      if earlier != nil || !runs.isEmpty || isPostponed(index) {
+        guard entry.room > 1_024 + 2 * count * StateMachine.recordsPerEvent else { break }
+        work += earlier == nil ? max(1, count) : 1 + count
+        if mayMakeUp(index), freeze.makesUp {
+          if let earlier { runs = takeLeftOut(earlier, of: index) }
+          freeze.madeUp += makeUp(runs, of: index, after: id, &output)
         }
-        freeze.madeUp += makeUp(item, index, &output)
-        work += 1 + item.times.count
+        startPostponed(index, &output)
+      }
+      // The schedule may owe times that no longer have an excuse.
+      if schedules.times.flagged[schedules[index].job] != nil {
+        changeTimes(of: index, &output) { _ in }
       }
       index += 1
     }
@@ -54,40 +60,78 @@ extension StateMachine {
     output.put(Keys.key(.freeze, id), freeze.encoded())
   }
 
-  /// Starts a schedule's missed runs, and returns their number. A schedule that is still stopped
-  /// keeps them for a later request.
+  /// Returns the runs that a schedule's catch-up policy wants for the times of a freeze, without those
+  /// that have run, are about to, or have been replaced.
+  package func missedRuns(of index: Int, in freeze: FreezeState) -> [ScheduleState.Buffered] {
+    let history = schedules.times[schedules[index].id]
+    let frozen = history.ranges(from: freeze.start, before: freeze.end).filter {
+      $0.entry.reason == .frozen && $0.entry.isUnstarted && $0.entry.duty != .waived
+    }
+    guard let last = frozen.last?.times.last, covers(freeze, schedule: index) else { return [] }
+    let waiting = Set(schedules[index].buffered.map(\.due))
+    guard catchUpPolicy(of: schedules[index]) == .all else {
+      let count = UInt64(frozen.reduce(0) { $0 + $1.times.count })
+      let isReplaced = history.newestUnskipped(at: time)?.times.first ?? .epoch > last
+      return isReplaced || waiting.contains(last) ? [] : [.init(due: last, standsFor: count)]
+    }
+    var runs: [ScheduleState.Buffered] = []
+    for times in frozen.map(\.times) {
+      for position in 0..<times.count where !waiting.contains(times[position]) {
+        guard runs.count < schedules[index].catchUpLimit else { return runs }
+        runs.append(.init(due: times[position], standsFor: 1))
+      }
+    }
+    return runs
+  }
+
+  /// A schedule that is still stopped keeps its missed runs for a later request.
+  private func mayMakeUp(_ index: Int) -> Bool {
+    schedules[index].isActive && schedules[index].catchUp != .none
+      && freeze(leavingOut: time, of: index) == nil
+  }
+
+  /// Starts a schedule's missed runs, and returns their number.
   private mutating func makeUp(
-    _ item: ScheduleState.LeftOut, _ index: Int, _ output: inout ApplyOutput
+    _ runs: [ScheduleState.Buffered], of index: Int, after freeze: RecordID,
+    _ output: inout ApplyOutput
   ) -> UInt64 {
-    guard schedules[index].isActive, schedules[index].catchUp != .none,
-      freeze(leavingOut: time, of: index) == nil
-    else { return 0 }
-    var runs = [ScheduleState.Buffered(due: item.last, standsFor: item.count)]
-    if schedules[index].catchUp == .all, !item.times.isEmpty {
-      runs = item.times.map { ScheduleState.Buffered(due: $0, standsFor: 1) }
-    }
-    // Overlapping freezes record the same scheduled times, and none of these may run twice.
-    let dues = Set(runs.map(\.due))
-    let others: [ScheduleState.LeftOut] = schedules[index].leftOut.compactMap {
-      var other = $0
-      other.times.removeAll(where: dues.contains)
-      let isLeft = $0.times.isEmpty ? other.last > item.last : !other.times.isEmpty
-      return isLeft && other.freeze != item.freeze ? other : nil
-    }
-    schedules[index].leftOut = others
-    schedules[index].madeUpThrough = max(schedules[index].madeUpThrough, item.last)
-    let overlap: OverlapPolicy = schedules[index].overlap == .allow ? .allow : .bufferAll
+    schedules[index].madeUpThrough = max(schedules[index].madeUpThrough, runs.last?.due ?? .epoch)
     let before = schedules[index].lastExecution
-    var count: UInt64 = 0
-    for run in runs where schedules[index].isActive {
-      if startOrBuffer(index, run, overlap, &output) == nil { count += 1 }
-    }
+    let count = startInTurn(runs, of: index, &output)
     let newest = schedules[index].lastExecution
-    if newest != before, schedules[index].skips?.newest.on == item.freeze {
+    if newest != before, schedules[index].skips?.newest.on == freeze {
       schedules[index].skips?.newest.madeUpBy = newest
     }
     schedules.refresh(index)
     putSchedule(index, &output)
     return count
+  }
+
+  private mutating func startInTurn(
+    _ runs: [ScheduleState.Buffered], of index: Int, _ output: inout ApplyOutput
+  ) -> UInt64 {
+    let overlap: OverlapPolicy = schedules[index].overlap == .allow ? .allow : .bufferAll
+    var count: UInt64 = 0
+    for run in runs where schedules[index].isActive {
+      if startOrBuffer(index, run, overlap, &output) == nil { count += 1 }
+    }
+    return count
+  }
+
+  private func isPostponed(_ index: Int) -> Bool {
+    schedules[index].expression.isEmpty && schedules[index].buffered.isEmpty
+      && schedules.times[schedules[index].id].entry(at: schedules[index].once)
+        == TimeEntry(.missed, duty: .lasting, reason: .frozen)
+  }
+
+  /// Starts a one-time run that fell into a freeze, because no later run could replace it.
+  mutating func startPostponed(_ index: Int, _ output: inout ApplyOutput) {
+    guard isPostponed(index), mayMakeUp(index),
+      startInTurn([.init(due: schedules[index].once, standsFor: 1)], of: index, &output) > 0
+    else { return }
+    let run = schedules[index].buffered.isEmpty ? schedules[index].lastExecution : .none
+    schedules[index].skips?.newest.madeUpBy = run
+    schedules.refresh(index)
+    putSchedule(index, &output)
   }
 }

@@ -36,12 +36,22 @@ package struct HostRecord: Hashable, Sendable {
   /// The boot jobs of an added host at its last test. They are due for the next boot that a test finds.
   var nextJobs: [RecordID] = []
 
+  /// From machine version 13 on, the runs for the last boot, and when the host says that it booted.
+  var bootRuns: [RecordID] = []
+  var booted = Instant.epoch
+
   static let maxBoots = 8
 
   init() {}
 
   func encoded() -> Bytes {
     var record = RecordWriter()
+    // Format 3 puts the runs in front of a record of another format.
+    if !bootRuns.isEmpty {
+      record.byte(3)
+      record.numbers(bootRuns.map(\.rawValue))
+      record.time(booted)
+    }
     // Only format 2 has these lists.
     let hasLists = !nextJobs.isEmpty || boots.contains { !$0.heldJobs.isEmpty }
     record.byte(hasLists ? 2 : 1)
@@ -68,7 +78,11 @@ package struct HostRecord: Hashable, Sendable {
 
   init?(_ bytes: Bytes) {
     var record = RecordReader(bytes)
-    let format = record.byte()
+    var format = record.byte()
+    if format == 3 {
+      (bootRuns, booted) = (record.numbers().map { RecordID($0) }, record.time())
+      format = record.byte()
+    }
     guard format == 1 || format == 2 else { return nil }
     seen = record.time()
     for _ in 0..<record.items() {

@@ -8,6 +8,8 @@ extension StateMachine {
     fileprivate var host: String
     fileprivate var record: HostRecord
     fileprivate var jobs: [Int32]
+    /// When the host says that it booted.
+    fileprivate var booted = Instant.epoch
   }
 
   /// Finds the `at_boot` jobs that the session can run, and that no worker on its host has started
@@ -18,7 +20,9 @@ extension StateMachine {
     // the cluster's time is used, because the host's clock may not be set yet.
     let isNew = hosts[session.hostLabel]?.boots.isEmpty ?? true
     let booted = isNew ? min(session.capabilities.bootTime ?? .epoch, time) : time
-    return try planBoot(Bytes(session.capabilities.bootId.utf8), at: booted, of: session)
+    var plan = try planBoot(Bytes(session.capabilities.bootId.utf8), at: booted, of: session)
+    plan.booted = session.capabilities.bootTime ?? .epoch
+    return plan
   }
 
   private func planBoot(_ name: Bytes, at booted: Instant, of session: SessionState) throws(Refusal)
@@ -46,7 +50,7 @@ extension StateMachine {
     let left = isHeld ? held.union(ids(owed)) : held.intersection(ids(all)).subtracting(ids(due))
     (boot.heldJobs, record.nextJobs) = (left.sorted(), session.isStandIn ? ids(own) : [])
     record.boots = record.boots.filter { $0.id != id }.suffix(HostRecord.maxBoots - 1) + [boot]
-    return BootPlan(host: session.hostLabel, record: record, jobs: Array(due))
+    return BootPlan(host: session.hostLabel, record: record, jobs: Array(due), booted: booted)
   }
 
   /// Returns the job's kind of work, or nil unless it is an enabled boot job.
@@ -96,14 +100,38 @@ extension StateMachine {
   /// Creates the executions for a boot. They ignore queue depth limits, because nobody would
   /// request them again.
   mutating func start(_ plan: BootPlan, _ output: inout ApplyOutput) {
-    hosts.put(plan.record, named: plan.host, &output)
-    let placement = PlacementRule.on(host: plan.host)
-    for job in plan.jobs {
-      var new = NewExecution(job: job)
-      new.origin = .boot
-      new.placement = placement
-      createExecution(new, &output)
+    guard version.follows(.bootsRunOnce) else {
+      hosts.put(plan.record, named: plan.host, &output)
+      for job in plan.jobs { createBootRun(of: job, on: plan.host, &output) }
+      return
     }
+    var record = plan.record
+    let waiting = record.bootRuns.compactMap(executions.slot(of:)).filter(isUntouched)
+    let served = Set(waiting.map { executions[$0].job })
+    record.bootRuns = waiting.map { executions[$0].id }
+    // A run that still waits for an earlier boot serves this one instead.
+    for job in plan.jobs where !served.contains(job) {
+      record.bootRuns.append(createBootRun(of: job, on: plan.host, &output))
+    }
+    record.booted = record.bootRuns.isEmpty ? .epoch : plan.booted
+    hosts.put(record, named: plan.host, &output)
+  }
+
+  @discardableResult
+  private mutating func createBootRun(of job: Int32, on host: String, _ output: inout ApplyOutput)
+    -> RecordID
+  {
+    var new = NewExecution(job: job)
+    (new.origin, new.placement) = (.boot, .on(host: host))
+    return createExecution(new, &output)
+  }
+
+  /// Whether a restored cluster has created the run for a boot that its lost predecessor has served.
+  func isForEarlierBoot(_ run: LiveExecution, _ doubt: ClosedRange<Instant>) -> Bool {
+    guard run.created > doubt.lowerBound, let name = run.placement?.required?.onlyHost,
+      let host = hosts[name]
+    else { return false }
+    return host.bootRuns.contains(run.id) && doubt.contains(host.booted)
   }
 
   /// Whether a worker is able and permitted to run a kind of work.

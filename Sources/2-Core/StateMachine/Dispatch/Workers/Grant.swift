@@ -31,6 +31,10 @@ public struct Grant: Hashable, Sendable {
   /// The name of the schedule that fired the execution. Empty for all other executions, including
   /// backfills and requeues.
   public var schedule: String
+  /// The time that the execution carries. It replaces the stored one, which may have been skipped since.
+  package var scheduled: Boxed<ScheduledTime>?
+  /// The offset of that time's zone. Only the leader can look it up.
+  package var utcOffset: TimeSpan?
   public var created: Instant
   public var requeuedFrom: RecordID
   public var trace: String

@@ -113,6 +113,7 @@ extension StateMachine {
     {
       grant.schedule = schedules[index].name
     }
+    if let scheduled = executions[slot].carriedTime { grant.scheduled = Boxed(scheduled) }
     if !access.identities.all.isEmpty {
       grant.people = Grant.People(revision: access.revision, users: access.identities)
     }

@@ -1,3 +1,4 @@
+import Definitions
 import Messages
 import Units
 
@@ -132,13 +133,20 @@ extension StateMachine {
     for index in schedules.schedules.indices {
       if index % 1_024 == 0 { output.onProgress?() }
       var schedule = schedules[index]
-      var ranges = clock.earlyRuns[schedule.id] + command.earlyRuns[schedule.id]
-      ranges += schedule.buffered.filter { $0.standsFor > 0 }.map { $0.due...$0.due }
-      if schedule.lastFired >= command.searchEnd {
-        ranges.append(
-          min(command.searchEnd - schedule.lateness, schedule.decided)...schedule.decided)
+      var ranges = clock.earlyRuns[schedule.id]
+      // The states say exactly which times have run, unless some of them are unknown.
+      if !version.follows(.scheduledTimes) || schedules.times.seeding != nil
+        || schedules.times[schedule.id].unknown.contains(where: { $0.upperBound > time })
+      {
+        ranges += command.earlyRuns[schedule.id]
+        ranges += schedule.buffered.filter { $0.standsFor > 0 }.map { $0.due...$0.due }
+        if schedule.lastFired >= command.searchEnd {
+          ranges.append(
+            min(command.searchEnd - schedule.lateness, schedule.decided)...schedule.decided)
+        }
       }
       for range in ranges where range.upperBound > time { earlyRuns.add(range, of: schedule.id) }
+      reopenTimes(of: index, &output)
       guard max(schedule.decided, schedule.lastFired, schedule.pausedSince) > time else { continue }
       let hasRunOnce = schedule.expression.isEmpty && schedule.lastFired >= schedule.once
       if schedule.decided > time, !hasRunOnce { (schedule.decided, schedule.next) = (time, nil) }
@@ -154,6 +162,23 @@ extension StateMachine {
       putSchedule(index, &output)
     }
     clock.earlyRuns = earlyRuns
+  }
+
+  /// Removes the states of the future times that have had no run and do not wait for one.
+  private mutating func reopenTimes(of index: Int, _ output: inout ApplyOutput) {
+    let now = time
+    changeTimes(of: index, &output) { history in
+      history.change(from: now.justAfter, before: .distantFuture) { $0.isUnstarted ? nil : $0 }
+      history.unknown = history.unknown.filter { $0.lowerBound <= now }.map {
+        $0.lowerBound...min($0.upperBound, now)
+      }
+      for position in history.gaps.indices {
+        history.gaps[position].schedule.end = min(history.gaps[position].schedule.end, now)
+      }
+    }
+    for waiting in schedules[index].buffered where waiting.standsFor > 0 {
+      noteBuffered(waiting.due, of: index, &output)
+    }
   }
 
   /// A job's times decide its turn among other jobs, its health, and whether it runs at a boot.

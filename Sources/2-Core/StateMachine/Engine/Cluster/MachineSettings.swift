@@ -46,7 +46,7 @@ public struct MachineSettings: Hashable, Sendable {
   /// The maximum depth of a chain of causes through listeners and follow-ups.
   public var chainDepth: UInt64 = 32
   public var deadLetters: UInt64 = 1_000_000
-  /// The maximum number of one job's scheduled runs that stay dead letters.
+  /// The maximum number of one job's scheduled runs that stay dead letters. 0 from machine version 13 on.
   package var scheduledDeadLetters: UInt64 = 1_000_000
   /// The maximum number of executions that one root cause may lead to.
   public var chainBudget: UInt64 = 10_000
@@ -77,6 +77,7 @@ public struct MachineSettings: Hashable, Sendable {
     var settings = MachineSettings()
     if version.follows(settled: .keyFingerprints) { settings.idempotencyKeys = 64_000_000 }
     if version.follows(settled: .scheduledDeadLetters) { settings.scheduledDeadLetters = 10 }
+    if version.follows(.scheduledTimes) { settings.scheduledDeadLetters = 0 }
     return settings
   }
 

@@ -118,11 +118,17 @@ extension StateMachine {
       top = parent
     }
     let run = executions[top]
+    if isForEarlierBoot(run, doubt) {
+      if entry.room > 1_024 { cancel(top, because: SkipReason.alreadyRan.name, &output) }
+      return true
+    }
+    let due =
+      run.role.isRegular && run.schedule != .none ? run.scheduledTime?.due ?? run.due : run.due
     // A catch-up policy for the release is a request to start the missed runs.
     let isMissedRun =
       run.schedule != .none && run.role.isRegular && run.requeuedFrom == .none
       && restore.choiceEnd <= doubt.lowerBound
-    guard run.created <= doubt.lowerBound || isMissedRun, run.due <= doubt.upperBound,
+    guard run.created <= doubt.lowerBound || isMissedRun, due <= doubt.upperBound,
       rules(of: slot).failsOnLost
     else { return false }
     if entry.room > 1_024 { finish(slot, .failed, reason: "MAY_HAVE_RUN", &output) }

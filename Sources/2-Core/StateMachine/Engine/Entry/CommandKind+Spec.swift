@@ -26,6 +26,8 @@ extension CommandKind {
     case .resumeSchedule: Spec("ResumeSchedule", .operator, Schedule.rules, [])
     case .triggerSchedule: Spec("TriggerSchedule", .operator, TriggerScheduleResponse.rules, .grows)
     case .skipDueTimes: Spec("SkipDueTimes", .operator, Schedule.rules, [])
+    case .dismissTimes:
+      Spec("DismissScheduledTimes", .operator, DismissScheduledTimesResponse.rules, [])
 
     case .enqueue:
       Spec("Enqueue", .operator, EnqueueResponse.rules, [.grows, .floods, .namesNewExecutions])
@@ -182,7 +184,7 @@ extension CommandKind {
     case .cancelOperation: Spec("CancelOperation", .operator, Operation.rules, [])
 
     case .fire, .setNextDue, .planWindow, .grant, .returnLeases, .timeoutAttempts, .retain, .clean,
-      .tick, .recordVerdicts, .recordHealth, .recordRejection,
+      .tick, .fillGaps, .seedTimes, .recordVerdicts, .recordHealth, .recordRejection,
       .sessionLost, .endSilence, .setMember, .recordAudit, .operationStep, .deliver, .countBacklog:
       Spec(proposedByNodes: [])
     }

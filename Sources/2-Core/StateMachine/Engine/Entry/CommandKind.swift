@@ -28,6 +28,10 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   /// `NextDueCommand`, proposed by the leader.
   case setNextDue = 27
   case skipDueTimes = 28
+  case dismissTimes = 29
+  /// `FillGapsCommand` and `SeedTimesCommand`, proposed by the leader.
+  case fillGaps = 30
+  case seedTimes = 31
 
   // Executions.
   case enqueue = 40

@@ -59,6 +59,9 @@ extension StateMachine {
     case .resumeSchedule: try resumeSchedule(command.request(), command, &output)
     case .triggerSchedule: try triggerSchedule(command.request(), command, &output)
     case .skipDueTimes: try skipDueTimes(command.request(), command, &output)
+    case .dismissTimes: try dismissTimes(command.request(), &output)
+    case .fillGaps: fillGaps(try command.decode(FillGapsCommand.init(_:)), &output)
+    case .seedTimes: seedTimes(try command.decode(SeedTimesCommand.init(_:)), &output)
     case .fire: fire(try command.decode(FireCommand.init), &output)
     case .setNextDue: setNextDue(try command.decode(NextDueCommand.init), &output)
 

@@ -64,7 +64,7 @@ extension StateMachine {
     case .windows: windows.starts.soonest
     case .schedulePauses: schedules.pauseEnds.soonest
     case .makeUp:
-      freezes.makingUp != nil && heldSince == nil ? time + StateMachine.pauseBetweenSteps : nil
+      isMakingUp ? time + StateMachine.pauseBetweenSteps : nil
     case .queuePauses: queues.pauseEnds.first?.time
     case .hosts: min(hosts.soonestExpiry ?? .distantFuture, hosts.maintenance.soonest)
     case .suspects: sessions.suspects.ends.first?.when

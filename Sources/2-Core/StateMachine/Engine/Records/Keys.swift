@@ -80,6 +80,7 @@ public import Units
 /// 55 name                     Team
 /// 56 name of a host           HostOwners
 /// 58                          LogArchive
+/// 59 schedule time            StateRange; see TimeTable for time 0 and schedule 0
 /// 5E job                      its record in ReportTable
 /// 80 execution                FinishedExecution
 /// 81 job execution            NewExecutionRecord
@@ -193,6 +194,7 @@ public enum Keys {
     case team = 0x55
     case hostOwners = 0x56
     case logArchive = 0x58
+    case times = 0x59
     case reports = 0x5E
     case finished = 0x80
     case creation = 0x81

@@ -128,6 +128,10 @@ extension StateMachine {
         schedule.calendars = machine.calendars(of: schedule)
         machine.schedules.append(schedule)
         machine.jobs[job: job].schedules.append(schedule.id)
+      case .times:
+        guard let (id, time) = key.numbers() else { return false }
+        let job = machine.schedules.index(of: RecordID(id)).map { machine.schedules[$0].job }
+        return machine.schedules.times.load(RecordID(id), time, of: job, value)
       case .series: return machine.ledger.load(series: key, value)
       case .ledger: return machine.ledger.load(value)
       case .queue:

@@ -56,6 +56,7 @@ extension StateMachine {
       lines += schedules.orphans.values.filter { $0.count > 1 }.map { "orphans \($0)" }.sorted()
       lines.append("due \(schedules.due.soonest.map { "\($0)" } ?? "none")")
       lines.append("compute \(schedules.uncomputed(limit: .max).sorted())")
+    case .times: return schedules.times.memoryLines(of: schedules.schedules)
     case .scheduleRemoval:
       for removal in removals {
         lines.append("removal \(removal.job) \(removal.jobName) \(removal.left.map(\.id))")

@@ -45,6 +45,7 @@ extension StateMachine {
     case .pauseSchedule: return scope(schedule: try read(PauseScheduleRequest.self).schedule)
     case .resumeSchedule: return scope(schedule: try read(ResumeScheduleRequest.self).schedule)
     case .triggerSchedule: return scope(schedule: try read(TriggerScheduleRequest.self).schedule)
+    case .dismissTimes: return scope(schedule: try read(DismissScheduledTimesRequest.self).schedule)
     case .skipDueTimes: return scope(schedule: try read(SkipDueTimesRequest.self).schedule)
 
     case .executeJob:
@@ -292,7 +293,8 @@ extension StateMachine {
       let target = ConfirmTimeCommand(command.item.body)?.time ?? .epoch
       return .cluster(target == .epoch ? "" : "from=\(time) to=\(target)")
     case .disableAccess, .setZones, .release, .check, .fire, .setNextDue, .planWindow, .grant,
-      .recordVerdicts, .recordHealth, .recordRejection, .returnLeases, .timeoutAttempts, .retain,
+      .fillGaps, .seedTimes, .recordVerdicts, .recordHealth, .recordRejection, .returnLeases,
+      .timeoutAttempts, .retain,
       .clean, .tick,
       .sessionLost, .endSilence, .setMember, .recover, .raiseVersion, .convert, .recordAudit,
       .maskAudit, .archiveLogs, .operationStep, .deliver, .countBacklog:

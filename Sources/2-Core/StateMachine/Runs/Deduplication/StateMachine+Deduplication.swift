@@ -203,6 +203,12 @@ extension StateMachine {
     (record.startBy, record.cause, record.root) = (live.startBy, live.cause, live.root)
     (record.placement, record.options) = (live.placement?.requested, live.options)
     record.inherited = new.inherited
+    if new.schedule != .none, let due = new.due {
+      (record.schedule, record.scheduleName, record.zone) = (
+        new.schedule, new.scheduleName, new.zone
+      )
+      (record.due, record.notBefore, record.standsFor) = (due, due, new.standsFor)
+    }
     record.options.approval = nil
     record.options.runner = nil
     (record.origin, record.principal, record.trace) = (new.origin, new.principal, new.trace)

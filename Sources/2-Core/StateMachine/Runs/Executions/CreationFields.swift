@@ -12,6 +12,7 @@ package protocol CreationFields {
   var schedule: RecordID { get }
   var scheduleName: String { get }
   var standsFor: UInt64 { get }
+  var zone: String { get }
   var backfill: RecordID { get }
   var cause: RecordID { get }
   var root: RecordID { get }
@@ -53,7 +54,7 @@ extension CreationFields {
     if mask & 8 != 0 {
       record.id(schedule)
       record.text(scheduleName)
-      record.number(standsFor)
+      record.number(standsFor, after: zone)
     }
     if mask & 16 != 0 {
       record.id(cause)

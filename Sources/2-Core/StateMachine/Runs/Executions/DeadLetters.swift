@@ -5,8 +5,7 @@ public import Units
 public struct DeadLetterRecord: Hashable, Sendable {
   public var id: RecordID
   public var job: RecordID
-  /// Whether the execution counts towards `scheduled_dead_letters`. Never set before machine version
-  /// 11, so that no setting discards what an earlier release promised to keep.
+  /// Whether the execution counts towards `scheduled_dead_letters`. Only versions 11 and 12 set it.
   var isScheduled = false
   /// The schedule for which it counts from machine version 12 on. Before, it counted for the whole job.
   var schedule = RecordID.none
@@ -40,7 +39,7 @@ public struct DeadLetterRecord: Hashable, Sendable {
 /// Dead letters by id.
 package struct DeadLetterTable: Sendable {
   private var jobs: [RecordID: RecordID] = [:]
-  private var counts: [RecordID: Int] = [:]
+  private var byJob: [RecordID: SortedDeque<RecordID>] = [:]
   private var scheduled: [RecordID: SortedDeque<RecordID>] = [:]
   private var groups: [RecordID: RecordID] = [:]
 
@@ -50,7 +49,12 @@ package struct DeadLetterTable: Sendable {
 
   package func job(of id: RecordID) -> RecordID? { jobs[id] }
 
-  package func count(ofJob job: RecordID) -> Int { counts[job] ?? 0 }
+  package func count(ofJob job: RecordID) -> Int { byJob[job]?.count ?? 0 }
+
+  /// Returns the newest dead letters of a job, newest first.
+  package func newest(_ count: Int, ofJob job: RecordID) -> [RecordID] {
+    byJob[job]?.suffix(count).reversed() ?? []
+  }
 
   /// Returns the dead letters of a group that precede the newest `kept`, oldest first.
   func oldestScheduled(of group: RecordID, keeping kept: Int, maxCount: Int) -> [RecordID] {
@@ -59,7 +63,7 @@ package struct DeadLetterTable: Sendable {
 
   mutating func insert(_ letter: DeadLetterRecord) {
     if jobs.updateValue(letter.job, forKey: letter.id) == nil {
-      counts[letter.job, default: 0] += 1
+      byJob[letter.job, default: SortedDeque()].insert(letter.id)
     }
     guard letter.isScheduled else { return }
     scheduled[letter.group, default: SortedDeque()].insert(letter.id)
@@ -67,8 +71,9 @@ package struct DeadLetterTable: Sendable {
   }
 
   mutating func remove(_ id: RecordID) {
-    guard let job = jobs.removeValue(forKey: id), let count = counts[job] else { return }
-    counts[job] = count == 1 ? nil : count - 1
+    guard let job = jobs.removeValue(forKey: id) else { return }
+    byJob[job]?.remove(id)
+    if byJob[job]?.isEmpty == true { byJob[job] = nil }
     guard let group = groups.removeValue(forKey: id) else { return }
     scheduled[group]?.remove(id)
     if scheduled[group]?.isEmpty == true { scheduled[group] = nil }

@@ -14,6 +14,8 @@ package struct ExecutionCause: Hashable, Sendable {
   package var backfill = RecordID.none
   /// The event that started a listener.
   package var event = RecordID.none
+  /// The schedule's time zone. It is empty for UTC, and before machine version 13.
+  var zone = ""
 }
 
 extension ExecutionCause {
@@ -22,7 +24,7 @@ extension ExecutionCause {
   init(following scheduled: ScheduledTime, event: RecordID = .none, at time: Instant) {
     self.init(
       due: scheduled.due, jittered: scheduled.due, fired: time, standsFor: 1,
-      backfill: scheduled.backfill, event: event)
+      backfill: scheduled.backfill, event: event, zone: scheduled.zone)
   }
 
   package var isScheduled: Bool { schedule != .none || standsFor > 0 }
@@ -33,7 +35,7 @@ extension ExecutionCause {
     record.duration(fired - due)
     record.id(schedule)
     record.text(scheduleName)
-    record.number(standsFor)
+    record.number(standsFor, after: zone)
     record.id(backfill)
     record.id(event)
   }
@@ -44,7 +46,7 @@ extension ExecutionCause {
     fired = due + record.duration()
     schedule = record.id()
     scheduleName = record.text()
-    standsFor = record.number()
+    (zone, standsFor) = record.zoneAndNumber()
     backfill = record.id()
     event = record.id()
   }
@@ -58,23 +60,46 @@ extension NewExecutionRecord {
       ?? ExecutionCause(
         due: due, jittered: notBefore, fired: created, schedule: schedule,
         scheduleName: scheduleName, standsFor: standsFor, backfill: backfill,
-        event: origin == .listener ? cause : .none)
+        event: origin == .listener ? cause : .none, zone: zone)
   }
 }
 
 /// What a scheduled run passes on to its parts, its events and its follow-ups.
-struct ScheduledTime: Hashable, Sendable {
-  var due: Instant
+package struct ScheduledTime: Hashable, Sendable {
+  package var due: Instant
   var backfill = RecordID.none
+  /// See `ExecutionCause.zone`.
+  package var zone = ""
 }
 
 extension ScheduledTime {
   func write(to record: inout RecordWriter) {
     record.time(due)
-    record.id(backfill)
+    record.number(backfill.rawValue, after: zone)
   }
 
-  init(from record: inout RecordReader) { self.init(due: record.time(), backfill: record.id()) }
+  init(from record: inout RecordReader) {
+    let (due, (zone, backfill)) = (record.time(), record.zoneAndNumber())
+    self.init(due: due, backfill: RecordID(backfill), zone: zone)
+  }
+}
+
+extension RecordWriter {
+  /// Writes a number that is never the maximum. In front of it, the maximum announces a time zone.
+  mutating func number(_ value: UInt64, after zone: String) {
+    if !zone.isEmpty {
+      number(UInt64.max)
+      text(zone)
+    }
+    number(value)
+  }
+}
+
+extension RecordReader {
+  mutating func zoneAndNumber() -> (String, UInt64) {
+    let value = number()
+    return value == .max ? (text(), number()) : ("", value)
+  }
 }
 
 extension CreationFields {
@@ -88,9 +113,11 @@ extension CreationFields {
 extension NewExecution {
   /// The value for `LiveExecution.carriedTime`.
   var carriedTime: ScheduledTime? {
-    if backfill != .none, let due { return ScheduledTime(due: due, backfill: backfill) }
+    if backfill != .none || role.isBackfill || !zone.isEmpty, let due {
+      return ScheduledTime(due: due, backfill: backfill, zone: zone)
+    }
     guard let inherited, inherited.isScheduled else { return nil }
-    return ScheduledTime(due: inherited.due, backfill: inherited.backfill)
+    return ScheduledTime(due: inherited.due, backfill: inherited.backfill, zone: inherited.zone)
   }
 }
 
@@ -98,6 +125,6 @@ extension LiveExecution {
   /// The scheduled time that the execution passes on, if it has one.
   @inline(__always)
   var scheduledTime: ScheduledTime? {
-    schedule != .none && role.isRegular ? ScheduledTime(due: due) : carriedTime
+    carriedTime ?? (schedule != .none && role.isRegular ? ScheduledTime(due: due) : nil)
   }
 }

@@ -183,7 +183,7 @@ package struct LiveExecution: Sendable, Hashable {
   }
   /// The scheduled time of an execution that is not a regular run of a schedule, and so has
   /// another `due`.
-  var carriedTime: ScheduledTime? {
+  package var carriedTime: ScheduledTime? {
     get { rare?.value.carriedTime }
     set { change(isSet: newValue != nil) { $0.carriedTime = newValue } }
   }

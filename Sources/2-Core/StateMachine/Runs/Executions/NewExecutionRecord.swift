@@ -38,6 +38,8 @@ public struct NewExecutionRecord: Hashable, Sendable {
   public var scheduleName = ""
   /// The number of scheduled runs that the execution covers, or 0 if no schedule created it.
   public var standsFor: UInt64 = 0
+  /// See `ExecutionCause.zone`.
+  package var zone = ""
   /// The backfill operation that created the run.
   public var backfill = RecordID.none
   public var cause = RecordID.none
@@ -103,7 +105,7 @@ public struct NewExecutionRecord: Hashable, Sendable {
     if mask & 8 != 0 {
       schedule = record.id()
       scheduleName = record.text()
-      standsFor = record.number()
+      (zone, standsFor) = record.zoneAndNumber()
     }
     if mask & 16 != 0 {
       cause = record.id()

@@ -24,6 +24,8 @@ public struct RequeueSource: Hashable, Sendable {
   var queue = ""
   /// If not empty, a fleet run is repeated only on these hosts. Apply sets it, so it is not encoded.
   var onlyHosts: [String] = []
+  /// The role of the new execution in its schedule. Apply sets it too.
+  var role = ScheduleRole.requeue
 
   public init(
     execution: RecordID, job: RecordID, payload: Bytes, contentType: String, priority: UInt8,

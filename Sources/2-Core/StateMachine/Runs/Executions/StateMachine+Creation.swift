@@ -29,6 +29,7 @@ package struct NewExecution {
   package var schedule = RecordID.none
   package var scheduleName = ""
   package var standsFor: UInt64 = 0
+  package var zone = ""
   package var backfill = RecordID.none
   var role = ScheduleRole.own
   package var cause = RecordID.none

@@ -58,6 +58,12 @@ extension StateMachine {
     {
       ended.isDeadLetter = addDeadLetter(before, job: job, &output)
     }
+    if before.values != .zero, state == .completed, !schedules.times.flagged.isEmpty {
+      replaceTimes(by: before, &output)
+    }
+    if before.schedule != .none || before.requeuedFrom != .none {
+      endTime(of: before.id, state, isDeadLetter: ended.isDeadLetter, &output)
+    }
     if before.isOfBackfill { noteBackfilled(before, state, &output) }
     addToHistory(before, &ended, &output)
     output.delete(.live, before.id)

@@ -19,6 +19,7 @@ extension StateMachine {
     var plans: [Int: RequeuePlan] = [:]
     var kept: [KeptDefinitions.Item?] = []
     let latest = latestRequeues(command)
+    try checkTimesAreFree(command.sources)
     for (index, source) in command.sources.enumerated() {
       if let slot = executions.slot(of: source.execution) {
         throw .executionLive(source.execution, state: executions[slot].state(at: time))
@@ -72,9 +73,32 @@ extension StateMachine {
       else { continue }
       // Later edits must not change which parts run.
       if flows[created[index]] != nil { fixRun(slot, &output) }
-      if let cause = source.cause { addRequeue(slot, toSchedule: cause.schedule, &output) }
+      if let cause = source.cause {
+        addRequeue(slot, toSchedule: cause.schedule, as: source.role, &output)
+      }
+      if let (position, due) = scheduledTime(of: source) {
+        let duty: TimeEntry.Duty? = source.role.isBackfill ? .lasting : nil
+        openTime(due, of: position, for: created[index], duty: duty, &output)
+      }
     }
     return (created, plans)
+  }
+
+  /// A scheduled time has at most one live run.
+  private func checkTimesAreFree(_ sources: [RequeueSource]) throws(Refusal) {
+    guard version.follows(.scheduledTimes), !mutations.contains(.sharesTimes) else { return }
+    var taken: [TimeTable.Claim: RecordID] = [:]
+    for source in sources {
+      guard let (index, due) = scheduledTime(of: source) else { continue }
+      let claim = TimeTable.Claim(schedule: schedules[index].id, time: due)
+      let entry = schedules.times[claim.schedule].entry(at: due)
+      let other =
+        taken.updateValue(source.execution, forKey: claim)
+        ?? (entry?.state == .open ? entry?.run : nil)
+      if let other, other != .none, other != source.execution {
+        throw .timeTaken(source.execution, by: other)
+      }
+    }
   }
 
   /// Keeps the failures of the hosts that a requeue does not name, so the new run fails again for them.

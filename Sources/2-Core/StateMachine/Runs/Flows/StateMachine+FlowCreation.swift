@@ -191,7 +191,7 @@ extension Flow.Source {
         due: new.due ?? new.notBefore ?? time, jittered: max(new.notBefore ?? time, time),
         fired: time,
         schedule: new.schedule, scheduleName: new.scheduleName, standsFor: new.standsFor,
-        backfill: new.backfill, event: new.origin == .listener ? new.cause : .none)
+        backfill: new.backfill, event: new.origin == .listener ? new.cause : .none, zone: new.zone)
     guard kind != .children else { return }
     (payload, contentType, labels) = (new.payload, new.contentType, new.labels)
     var record = RecordReader(new.encodedLabels)

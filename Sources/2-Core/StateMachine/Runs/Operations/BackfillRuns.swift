@@ -67,22 +67,13 @@ extension StateMachine {
         runs.failed.append(BackfillRuns.FailedRun(due: time.due, execution: run.id, state: state))
       }
       let pauses = schedules.index(of: run.schedule).map { schedules[$0].options.pausesOnFailure }
-      if operation.spec.backfill.stopsOnFailure || pauses == true { runs.isClosed = true }
+      let isAtLimit = schedules.times[run.schedule].lastingDebts > TimeHistory.maxOwed
+      if operation.spec.backfill.stopsOnFailure || pauses == true || isAtLimit {
+        runs.isClosed = true
+      }
     }
     operation.runs = runs
     if operation.state == .running { operation.updated = self.time }
     put(operation, &output)
-  }
-
-  /// Returns whether a job stays failing although this run has completed, because other runs of the same
-  /// backfill have failed and no requeue has completed them.
-  @inline(never)
-  func leavesFailedRuns(_ run: LiveExecution) -> Bool {
-    guard jobs[job: run.job].counts.statistics.failingSince != nil,
-      let operation = run.carriedTime.flatMap({ operations[$0.backfill] }),
-      let runs = operation.runs
-    else { return false }
-    return operation.failed > runs.failed.count
-      || runs.failed.contains { $0.state.isFailure && $0.completedAs == .none }
   }
 }

@@ -67,10 +67,20 @@ public struct OperationSpec: Hashable, Sendable {
     public var runsExcluded = false
     /// Whether the backfill starts no more runs after one has ended without completing.
     public var stopsOnFailure = false
+    /// Whether every time runs from the beginning, whatever its state.
+    public var repeats = false
+    public var isOwedOnly = false
+    /// Whether a user has named the range of skips, which also runs those that were intended.
+    public var namesSkip = false
 
-    /// The bits for `runsExcluded` and `stopsOnFailure` in the stored byte of `overlap`.
-    fileprivate static let excludedMark: UInt8 = 0x80
-    fileprivate static let stopMark: UInt8 = 0x40
+    /// These are stored in the byte of `overlap`, from its highest bit down.
+    fileprivate var marks: [Bool] {
+      get { [runsExcluded, stopsOnFailure, repeats, isOwedOnly, namesSkip] }
+      set {
+        (runsExcluded, stopsOnFailure) = (newValue[0], newValue[1])
+        (repeats, isOwedOnly, namesSkip) = (newValue[2], newValue[3], newValue[4])
+      }
+    }
 
     public init() {}
   }
@@ -100,8 +110,7 @@ public struct OperationSpec: Hashable, Sendable {
     record.time(backfill.start)
     record.time(backfill.end)
     record.byte(
-      backfill.overlap.rawValue | (backfill.runsExcluded ? Backfill.excludedMark : 0)
-        | (backfill.stopsOnFailure ? Backfill.stopMark : 0))
+      backfill.marks.reduce(UInt8(0)) { $0 << 1 | ($1 ? 1 : 0) } << 3 | backfill.overlap.rawValue)
     record.duration(backfill.spacing)
     events?.write(to: &record)
   }
@@ -121,10 +130,8 @@ public struct OperationSpec: Hashable, Sendable {
     backfill.start = record.time()
     backfill.end = record.time()
     let marked = record.byte()
-    backfill.runsExcluded = marked & Backfill.excludedMark != 0
-    backfill.stopsOnFailure = marked & Backfill.stopMark != 0
-    if let overlap = OverlapPolicy(rawValue: marked & ~(Backfill.excludedMark | Backfill.stopMark))
-    {
+    backfill.marks = (0..<5).map { (bit: UInt8) in marked & (0x80 >> bit) != 0 }
+    if let overlap = OverlapPolicy(rawValue: marked & 7) {
       backfill.overlap = overlap
     } else {
       record.fail()

@@ -8,6 +8,8 @@ public struct OperationStepCommand: Hashable, Sendable {
   let version: UInt64
   /// Set while the operation is still counting its items.
   package var tally: Tally?
+  /// For a backfill, the failed run that the leader has looked up. It is in `requeues` unless it has been
+  /// deleted.
   package var executions: [RecordID] = []
   /// The states in which a live execution still matches, encoded as in `LiveBrief.state`. If a
   /// grant is applied before this step, an operation that cancels waiting executions must not

@@ -10,6 +10,7 @@ extension StateMachine {
     // Permissions were checked for the kind of the command, so the spec must have the same kind.
     guard start.spec.kind.command == command.kind else { throw .unreadable("") }
     try check(start.spec)
+    if start.spec.kind == .backfill { try checkOverlap(of: start.spec.backfill) }
     if start.spec.ids.isEmpty { try checkRoom(forOperationOf: command.principal) }
     var operation = OperationRecord(entry.nextID(), start, creator: command.principal, at: time)
     if start.spec.kind == .backfill, version.follows(settled: .backfillsReportRuns) {

@@ -151,7 +151,7 @@ extension StateMachine {
       options.origins = [RequeueCommand.Options.Origin(jobVersion: item.jobVersion, before: .none)]
       if item.wasDeadLetter && deadLetters.job(of: id) == nil
         || !mayChange(job: item.source.job, operation) || item.source.options.isChild
-        || !mayRepeatFlow(of: item.source, operation.creator)
+        || !mayRepeatFlow(of: item.source, operation.creator) || isRepaired(item)
       {
         operation.skipped += 1
       } else {
@@ -162,7 +162,10 @@ extension StateMachine {
           operation.done += 1
         } catch {
           if case .queueFull = error { return wait(&operation, because: error) }
-          if case .superseded = error { operation.skipped += 1 } else { operation.fail(id, error) }
+          switch error {
+          case .superseded, .timeTaken: operation.skipped += 1
+          default: operation.fail(id, error)
+          }
         }
       }
       operation.lastExecution = id
@@ -170,76 +173,17 @@ extension StateMachine {
     return true
   }
 
+  /// Whether another run has completed the time of a dead letter. Only an upgrade leaves such letters.
+  private func isRepaired(_ item: OperationStepCommand.Requeue) -> Bool {
+    guard item.wasDeadLetter, let (index, due) = scheduledTime(of: item.source) else {
+      return false
+    }
+    return schedules.times[schedules[index].id].entry(at: due)?.state == .done
+  }
+
   func wait(_ operation: inout OperationRecord, because refusal: Refusal) -> Bool {
     operation.error = refusal
     operation.notBefore = time + StateMachine.pauseForRoom
     return false
-  }
-
-  // MARK: Backfills
-
-  /// - Returns: false if some scheduled times of the step remain for a later step.
-  private mutating func backfill(
-    _ step: OperationStepCommand, for operation: inout OperationRecord, _ output: inout ApplyOutput
-  ) -> Bool {
-    let backfill = operation.spec.backfill
-    guard let index = schedules.index(of: backfill.schedule),
-      schedules[index].number == step.scheduleVersion, let job = jobs.slot(of: schedules[index].job)
-    else { return false }
-    operation.notBefore = time
-    for due in step.dueTimes where operation.lastDue < due && due < backfill.end {
-      if room(for: backfill, index) > 0 {
-        if let refusal = checkCapacity(job, queue: ownQueue(ofSchedule: index)) {
-          return wait(&operation, because: refusal)
-        }
-        makeUp(due, of: index, job, for: operation, &output)
-        if operation.runs == nil { operation.done += 1 } else { operation.runs?.live += 1 }
-      } else if backfill.overlap == .skip {
-        operation.skipped += 1
-      } else {
-        return false
-      }
-      operation.lastDue = due
-      operation.notBefore = operation.notBefore + backfill.spacing
-    }
-    if step.last != .none { operation.lastDue = max(operation.lastDue, step.searchedThrough) }
-    return true
-  }
-
-  /// A backfill adds no executions to a schedule that has this many live ones, because the end of
-  /// each execution searches them all.
-  private static let maxBackfilled = 1_000
-
-  /// Returns the number of executions that the overlap policy currently lets a backfill start.
-  package func room(for backfill: OperationSpec.Backfill, _ index: Int) -> Int {
-    let busy = schedules[index].live.count + schedules[index].buffered.count
-    return max(0, (backfill.overlap == .allow ? StateMachine.maxBackfilled : 1) - busy)
-  }
-
-  /// Creates one backfill execution. The schedule's counters do not change, because this is not one
-  /// of its regular runs.
-  private mutating func makeUp(
-    _ due: Instant, of index: Int, _ job: Int32, for operation: OperationRecord,
-    _ output: inout ApplyOutput
-  ) {
-    var new = NewExecution(job: job)
-    (new.queue, new.priority) = (ownQueue(ofSchedule: index), ownPriority(ofSchedule: index))
-    new.origin = .backfill
-    new.backfill = operation.id
-    if version.follows(settled: .backfillRoles) {
-      new.role = operation.spec.backfill.overlap == .allow ? .parallelBackfill : .backfill
-    }
-    new.principal = operation.creator
-    new.payload = schedules[index].payload
-    new.contentType = schedules[index].contentType
-    new.due = due
-    new.schedule = schedules[index].id
-    new.scheduleName = schedules[index].name
-    new.standsFor = 1
-    // The start deadline counts from now. Counted from the scheduled time, the execution would
-    // expire immediately.
-    let startWithin = jobs[version: jobs[job: job].current].definition.startWithin
-    if startWithin > .zero { new.startBy = time + startWithin }
-    createExecution(new, &output)
   }
 }

@@ -50,6 +50,7 @@ extension StateMachine {
     new.startBy = time + schedules[index].jitter + reportLimit(of: job)
     let id = createWatchedRun(new, &output)
     schedules[index].lastExecution = id
+    openTime(due, of: index, for: id, duty: .waived, &output)
   }
 
   /// Ends the wait for a report. The run is missed, unless its schedule has been paused or deleted, or

@@ -5,15 +5,17 @@ internal import Units
 struct ScheduleBackfill: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "backfill",
-    abstract: "Run a schedule's job for each scheduled time in a past range.",
+    abstract: "Run a schedule's job for the times in a past range that are not done.",
     discussion: """
       Times are in the schedule's time zone, unless they have Z or an offset.
 
-      The command waits for the runs. If any do not complete, it names them and exits with status 1.
+      A failed run is continued, as by 'clusterctl execution requeue'. The command waits for the runs. If \
+      any do not complete, it names them and exits with status 1.
 
       Examples:
         clusterctl schedule backfill nightly --from 2027-03-01 --until 2027-03-08
         clusterctl schedule backfill report/hourly --from 7d --overlap allow --rate 10/m --yes
+        clusterctl schedule backfill nightly --owed
         clusterctl schedule backfill nightly --from 30d --stop-on-failure
         clusterctl schedule backfill nightly --skip 0000000AK0001-3
       """)
@@ -21,14 +23,11 @@ struct ScheduleBackfill: ClusterCommand {
   @OptionGroup var global: GlobalOptions
   @Argument(help: "The schedule, as JOB/NAME, NAME or its ID.", completion: Completion.schedules)
   var schedule: String
-  @Option(
-    name: [.long, .customLong("since")],
-    help: ArgumentHelp(
-      "The start of the range (inclusive), as a time or a duration ago, such as 7d.",
-      valueName: "time"))
-  var from: String?
-  @Option(help: ArgumentHelp("The end of the range (exclusive).", valueName: "time")) var until =
-    "now"
+  @OptionGroup var period: PastRangeOptions
+  @Flag(help: "Run only the times that the schedule owes. The range is then optional.") var owed =
+    false
+  @Flag(help: "Run every time from the beginning, even if it is done or dismissed.") var again =
+    false
   @Option(
     help: ArgumentHelp(
       "Instead of a range, backfill the skipped runs with this ID, which 'schedule skipped' lists.",
@@ -49,14 +48,19 @@ struct ScheduleBackfill: ClusterCommand {
     let policy: Schedule.Overlap = try ChoiceText.read(
       overlap, "backfill overlap policy", among: [.bufferAll, .allow, .skip])
     let limit = try rate.map(ScheduleBackfill.rate)
-    guard (from == nil) != (skip == nil), skip == nil || until == "now" else {
-      throw Problem("use either --from (optionally with --until) or --skip", status: .usage)
+    guard skip == nil ? owed || period.from != nil : period.isEmpty else {
+      throw Problem("use either --from (optionally with --until), --owed or --skip", status: .usage)
     }
     let stored: Schedule = try await cluster.read(
       Methods.ScheduleService.getSchedule, GetScheduleRequest(schedule: schedule))
-    let (range, words) = try await range(of: stored, on: cluster)
+    var (range, words): (TimeRange?, String) = (nil, "recorded as skipped in \(skip ?? "")")
+    if skip == nil {
+      let read = try await period.read(in: stored.zone, on: cluster)
+      (range, words) = (read.range, read.words)
+    }
+    // A backfill continues the failed runs of its range.
     let values = PlanText.values(
-      try await cluster.warn(before: PreviewRunRequest(schedule: stored.id)))
+      try await cluster.warn(before: PreviewRunRequest(schedule: stored.id), except: .failureOpen))
     if !values.isEmpty { Terminal.printError(values.joined(separator: "\n")) }
     try await options.perform(on: cluster, nil) {
       "run \(stored.job) for \($0) of schedule \(stored.name), \(words)"
@@ -65,20 +69,9 @@ struct ScheduleBackfill: ClusterCommand {
         Methods.ScheduleService.backfillSchedule,
         BackfillScheduleRequest(
           schedule: stored.id, range: range, overlap: policy, rate: limit,
-          validateOnly: validateOnly, skip: skip ?? "", stopOnFailure: stopOnFailure))
+          validateOnly: validateOnly, skip: skip ?? "", stopOnFailure: stopOnFailure, again: again,
+          owedOnly: owed))
     }
-  }
-
-  private func range(of stored: Schedule, on cluster: Cluster) async throws -> (
-    TimeRange?, words: String
-  ) {
-    guard let from else { return (nil, "recorded as skipped in \(skip ?? "")") }
-    let moments = try await MomentText.inZone(stored.zone, .past, on: cluster)
-    let start = try await moments.read(from, "--from").resolved(in: stored.zone, on: cluster)
-    let end = try await moments.read(until, "--until").resolved(in: stored.zone, on: cluster)
-    try Problem.check(from: start, "--from", until: end)
-    let words = "from \(TimeText.utc(start)) until \(TimeText.utc(min(end, moments.now)))"
-    return (TimeRange(startTime: start, endTime: end), words)
   }
 
   /// Parses a rate such as `10/s`, `1/m` or `100/5m`.

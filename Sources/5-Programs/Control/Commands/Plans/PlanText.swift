@@ -97,11 +97,14 @@ extension Cluster {
   /// Prints the node's warnings about a run that is about to start, and returns its preview. A request
   /// that has no preview is left for its own call to reject.
   @discardableResult
-  func warn(before request: PreviewRunRequest, lead: String = "") async throws -> RunPlan {
+  func warn(before request: PreviewRunRequest, lead: String = "", except code: Warning.Code? = nil)
+    async throws -> RunPlan
+  {
     guard output == .table else { return RunPlan() }
     do {
       let plan: RunPlan = try await read(Methods.ExecutionService.previewRun, request)
-      Terminal.warn(aboutOtherRuns: plan.startWarnings.map { lead + LogText.printable($0.message) })
+      let warnings = plan.startWarnings.filter { $0.code != code }
+      Terminal.warn(aboutOtherRuns: warnings.map { lead + LogText.printable($0.message) })
       return plan
     } catch let problem as Problem where problem.status != .noLeader {
       return RunPlan()

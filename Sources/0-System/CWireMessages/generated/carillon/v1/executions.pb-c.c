@@ -2394,7 +2394,7 @@ const ProtobufCMessageDescriptor carillon__v1__attempt__descriptor =
   (ProtobufCMessageInit) carillon__v1__attempt__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__due_time__field_descriptors[7] =
+static const ProtobufCFieldDescriptor carillon__v1__due_time__field_descriptors[8] =
 {
   {
     "schedule",
@@ -2480,6 +2480,18 @@ static const ProtobufCFieldDescriptor carillon__v1__due_time__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "utc_offset",
+    12,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__DueTime, utc_offset),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__due_time__field_indices_by_name[] = {
   6,   /* field[6] = backfill */
@@ -2489,13 +2501,14 @@ static const unsigned carillon__v1__due_time__field_indices_by_name[] = {
   2,   /* field[2] = jittered_time */
   0,   /* field[0] = schedule */
   5,   /* field[5] = stands_for */
+  7,   /* field[7] = utc_offset */
 };
 static const ProtobufCIntRange carillon__v1__due_time__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 3, 1 },
   { 11, 6 },
-  { 0, 7 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor carillon__v1__due_time__descriptor =
 {
@@ -2505,7 +2518,7 @@ const ProtobufCMessageDescriptor carillon__v1__due_time__descriptor =
   "Carillon__V1__DueTime",
   "carillon.v1",
   sizeof(Carillon__V1__DueTime),
-  7,
+  8,
   carillon__v1__due_time__field_descriptors,
   carillon__v1__due_time__field_indices_by_name,
   3,  carillon__v1__due_time__number_ranges,

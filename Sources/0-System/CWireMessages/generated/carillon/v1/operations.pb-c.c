@@ -202,7 +202,7 @@ const ProtobufCEnumDescriptor carillon__v1__operation__state__descriptor =
   carillon__v1__operation__state__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__operation__field_descriptors[26] =
+static const ProtobufCFieldDescriptor carillon__v1__operation__field_descriptors[28] =
 {
   {
     "id",
@@ -516,8 +516,33 @@ static const ProtobufCFieldDescriptor carillon__v1__operation__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "again",
+    32,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Operation, again),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "owed_only",
+    33,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Operation, owed_only),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__operation__field_indices_by_name[] = {
+  26,   /* field[26] = again */
   19,   /* field[19] = cancelled_by */
   18,   /* field[18] = counting */
   11,   /* field[11] = create_time */
@@ -533,6 +558,7 @@ static const unsigned carillon__v1__operation__field_indices_by_name[] = {
   9,   /* field[9] = item_errors */
   1,   /* field[1] = kind */
   23,   /* field[23] = live_runs */
+  27,   /* field[27] = owed_only */
   21,   /* field[21] = priority */
   20,   /* field[20] = range */
   25,   /* field[25] = remaining_range */
@@ -550,7 +576,7 @@ static const ProtobufCIntRange carillon__v1__operation__number_ranges[3 + 1] =
   { 1, 0 },
   { 16, 11 },
   { 19, 13 },
-  { 0, 26 }
+  { 0, 28 }
 };
 const ProtobufCMessageDescriptor carillon__v1__operation__descriptor =
 {
@@ -560,7 +586,7 @@ const ProtobufCMessageDescriptor carillon__v1__operation__descriptor =
   "Carillon__V1__Operation",
   "carillon.v1",
   sizeof(Carillon__V1__Operation),
-  26,
+  28,
   carillon__v1__operation__field_descriptors,
   carillon__v1__operation__field_indices_by_name,
   3,  carillon__v1__operation__number_ranges,

@@ -157,6 +157,42 @@ void   carillon__v1__list_skips_response__init
   static const Carillon__V1__ListSkipsResponse init_value = CARILLON__V1__LIST_SKIPS_RESPONSE__INIT;
   *message = init_value;
 }
+void   carillon__v1__scheduled_times__init
+                     (Carillon__V1__ScheduledTimes         *message)
+{
+  static const Carillon__V1__ScheduledTimes init_value = CARILLON__V1__SCHEDULED_TIMES__INIT;
+  *message = init_value;
+}
+void   carillon__v1__list_scheduled_times_request__init
+                     (Carillon__V1__ListScheduledTimesRequest         *message)
+{
+  static const Carillon__V1__ListScheduledTimesRequest init_value = CARILLON__V1__LIST_SCHEDULED_TIMES_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__list_scheduled_times_response__day__init
+                     (Carillon__V1__ListScheduledTimesResponse__Day         *message)
+{
+  static const Carillon__V1__ListScheduledTimesResponse__Day init_value = CARILLON__V1__LIST_SCHEDULED_TIMES_RESPONSE__DAY__INIT;
+  *message = init_value;
+}
+void   carillon__v1__list_scheduled_times_response__init
+                     (Carillon__V1__ListScheduledTimesResponse         *message)
+{
+  static const Carillon__V1__ListScheduledTimesResponse init_value = CARILLON__V1__LIST_SCHEDULED_TIMES_RESPONSE__INIT;
+  *message = init_value;
+}
+void   carillon__v1__dismiss_scheduled_times_request__init
+                     (Carillon__V1__DismissScheduledTimesRequest         *message)
+{
+  static const Carillon__V1__DismissScheduledTimesRequest init_value = CARILLON__V1__DISMISS_SCHEDULED_TIMES_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__dismiss_scheduled_times_response__init
+                     (Carillon__V1__DismissScheduledTimesResponse         *message)
+{
+  static const Carillon__V1__DismissScheduledTimesResponse init_value = CARILLON__V1__DISMISS_SCHEDULED_TIMES_RESPONSE__INIT;
+  *message = init_value;
+}
 void   carillon__v1__calendar__labels_entry__init
                      (Carillon__V1__Calendar__LabelsEntry         *message)
 {
@@ -326,7 +362,7 @@ const ProtobufCEnumDescriptor carillon__v1__schedule__catch_up__descriptor =
   carillon__v1__schedule__catch_up__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__schedule__field_descriptors[47] =
+static const ProtobufCFieldDescriptor carillon__v1__schedule__field_descriptors[49] =
 {
   {
     "name",
@@ -892,6 +928,30 @@ static const ProtobufCFieldDescriptor carillon__v1__schedule__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "owed_times",
+    61,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Schedule, owed_times),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "catch_up_by_upgrade",
+    62,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Schedule, catch_up_by_upgrade),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__schedule__field_indices_by_name[] = {
   6,   /* field[6] = at_time */
@@ -900,6 +960,7 @@ static const unsigned carillon__v1__schedule__field_indices_by_name[] = {
   39,   /* field[39] = buffered */
   22,   /* field[22] = calendars */
   10,   /* field[10] = catch_up */
+  48,   /* field[48] = catch_up_by_upgrade */
   27,   /* field[27] = catch_up_limit */
   26,   /* field[26] = catch_up_window */
   12,   /* field[12] = content_type */
@@ -925,6 +986,7 @@ static const unsigned carillon__v1__schedule__field_indices_by_name[] = {
   45,   /* field[45] = next_run_skipped */
   33,   /* field[33] = next_run_time */
   9,   /* field[9] = overlap */
+  47,   /* field[47] = owed_times */
   32,   /* field[32] = pause */
   29,   /* field[29] = pause_on_failure */
   11,   /* field[11] = payload */
@@ -951,7 +1013,7 @@ static const ProtobufCIntRange carillon__v1__schedule__number_ranges[7 + 1] =
   { 52, 42 },
   { 54, 43 },
   { 60, 46 },
-  { 0, 47 }
+  { 0, 49 }
 };
 const ProtobufCMessageDescriptor carillon__v1__schedule__descriptor =
 {
@@ -961,7 +1023,7 @@ const ProtobufCMessageDescriptor carillon__v1__schedule__descriptor =
   "Carillon__V1__Schedule",
   "carillon.v1",
   sizeof(Carillon__V1__Schedule),
-  47,
+  49,
   carillon__v1__schedule__field_descriptors,
   carillon__v1__schedule__field_indices_by_name,
   7,  carillon__v1__schedule__number_ranges,
@@ -1751,7 +1813,7 @@ const ProtobufCMessageDescriptor carillon__v1__trigger_schedule_request__descrip
   (ProtobufCMessageInit) carillon__v1__trigger_schedule_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__trigger_schedule_response__field_descriptors[3] =
+static const ProtobufCFieldDescriptor carillon__v1__trigger_schedule_response__field_descriptors[4] =
 {
   {
     "execution",
@@ -1789,8 +1851,21 @@ static const ProtobufCFieldDescriptor carillon__v1__trigger_schedule_response__f
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "due_time",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__TriggerScheduleResponse, due_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__trigger_schedule_response__field_indices_by_name[] = {
+  3,   /* field[3] = due_time */
   0,   /* field[0] = execution */
   2,   /* field[2] = reason */
   1,   /* field[1] = skipped */
@@ -1798,7 +1873,7 @@ static const unsigned carillon__v1__trigger_schedule_response__field_indices_by_
 static const ProtobufCIntRange carillon__v1__trigger_schedule_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor carillon__v1__trigger_schedule_response__descriptor =
 {
@@ -1808,7 +1883,7 @@ const ProtobufCMessageDescriptor carillon__v1__trigger_schedule_response__descri
   "Carillon__V1__TriggerScheduleResponse",
   "carillon.v1",
   sizeof(Carillon__V1__TriggerScheduleResponse),
-  3,
+  4,
   carillon__v1__trigger_schedule_response__field_descriptors,
   carillon__v1__trigger_schedule_response__field_indices_by_name,
   1,  carillon__v1__trigger_schedule_response__number_ranges,
@@ -2181,7 +2256,7 @@ const ProtobufCMessageDescriptor carillon__v1__forecast_response__descriptor =
   (ProtobufCMessageInit) carillon__v1__forecast_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__backfill_schedule_request__field_descriptors[7] =
+static const ProtobufCFieldDescriptor carillon__v1__backfill_schedule_request__field_descriptors[9] =
 {
   {
     "schedule",
@@ -2267,9 +2342,35 @@ static const ProtobufCFieldDescriptor carillon__v1__backfill_schedule_request__f
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "again",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__BackfillScheduleRequest, again),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "owed_only",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__BackfillScheduleRequest, owed_only),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__backfill_schedule_request__field_indices_by_name[] = {
+  7,   /* field[7] = again */
   2,   /* field[2] = overlap */
+  8,   /* field[8] = owed_only */
   1,   /* field[1] = range */
   3,   /* field[3] = rate */
   0,   /* field[0] = schedule */
@@ -2280,7 +2381,7 @@ static const unsigned carillon__v1__backfill_schedule_request__field_indices_by_
 static const ProtobufCIntRange carillon__v1__backfill_schedule_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor carillon__v1__backfill_schedule_request__descriptor =
 {
@@ -2290,7 +2391,7 @@ const ProtobufCMessageDescriptor carillon__v1__backfill_schedule_request__descri
   "Carillon__V1__BackfillScheduleRequest",
   "carillon.v1",
   sizeof(Carillon__V1__BackfillScheduleRequest),
-  7,
+  9,
   carillon__v1__backfill_schedule_request__field_descriptors,
   carillon__v1__backfill_schedule_request__field_indices_by_name,
   1,  carillon__v1__backfill_schedule_request__number_ranges,
@@ -2844,6 +2945,584 @@ const ProtobufCMessageDescriptor carillon__v1__list_skips_response__descriptor =
   carillon__v1__list_skips_response__field_indices_by_name,
   1,  carillon__v1__list_skips_response__number_ranges,
   (ProtobufCMessageInit) carillon__v1__list_skips_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCEnumValue carillon__v1__scheduled_times__state__enum_values_by_number[7] =
+{
+  { "STATE_UNSPECIFIED", "CARILLON__V1__SCHEDULED_TIMES__STATE__STATE_UNSPECIFIED", 0 },
+  { "OPEN", "CARILLON__V1__SCHEDULED_TIMES__STATE__OPEN", 1 },
+  { "DONE", "CARILLON__V1__SCHEDULED_TIMES__STATE__DONE", 2 },
+  { "FAILED", "CARILLON__V1__SCHEDULED_TIMES__STATE__FAILED", 3 },
+  { "MISSED", "CARILLON__V1__SCHEDULED_TIMES__STATE__MISSED", 4 },
+  { "SKIPPED", "CARILLON__V1__SCHEDULED_TIMES__STATE__SKIPPED", 5 },
+  { "DISMISSED", "CARILLON__V1__SCHEDULED_TIMES__STATE__DISMISSED", 6 },
+};
+static const ProtobufCIntRange carillon__v1__scheduled_times__state__value_ranges[] = {
+{0, 0},{0, 7}
+};
+static const ProtobufCEnumValueIndex carillon__v1__scheduled_times__state__enum_values_by_name[7] =
+{
+  { "DISMISSED", 6 },
+  { "DONE", 2 },
+  { "FAILED", 3 },
+  { "MISSED", 4 },
+  { "OPEN", 1 },
+  { "SKIPPED", 5 },
+  { "STATE_UNSPECIFIED", 0 },
+};
+const ProtobufCEnumDescriptor carillon__v1__scheduled_times__state__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "carillon.v1.ScheduledTimes.State",
+  "State",
+  "Carillon__V1__ScheduledTimes__State",
+  "carillon.v1",
+  7,
+  carillon__v1__scheduled_times__state__enum_values_by_number,
+  7,
+  carillon__v1__scheduled_times__state__enum_values_by_name,
+  1,
+  carillon__v1__scheduled_times__state__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__scheduled_times__field_descriptors[10] =
+{
+  {
+    "first_time",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ScheduledTimes, first_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "last_time",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ScheduledTimes, last_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "count",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ScheduledTimes, count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "state",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ScheduledTimes, state),
+    &carillon__v1__scheduled_times__state__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "reason",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ScheduledTimes, reason),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "execution",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ScheduledTimes, execution),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "owed",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ScheduledTimes, owed),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "queued",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ScheduledTimes, queued),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "local_first",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ScheduledTimes, local_first),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "local_last",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ScheduledTimes, local_last),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__scheduled_times__field_indices_by_name[] = {
+  2,   /* field[2] = count */
+  5,   /* field[5] = execution */
+  0,   /* field[0] = first_time */
+  1,   /* field[1] = last_time */
+  8,   /* field[8] = local_first */
+  9,   /* field[9] = local_last */
+  6,   /* field[6] = owed */
+  7,   /* field[7] = queued */
+  4,   /* field[4] = reason */
+  3,   /* field[3] = state */
+};
+static const ProtobufCIntRange carillon__v1__scheduled_times__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 10 }
+};
+const ProtobufCMessageDescriptor carillon__v1__scheduled_times__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ScheduledTimes",
+  "ScheduledTimes",
+  "Carillon__V1__ScheduledTimes",
+  "carillon.v1",
+  sizeof(Carillon__V1__ScheduledTimes),
+  10,
+  carillon__v1__scheduled_times__field_descriptors,
+  carillon__v1__scheduled_times__field_indices_by_name,
+  1,  carillon__v1__scheduled_times__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__scheduled_times__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__list_scheduled_times_request__field_descriptors[7] =
+{
+  {
+    "page_size",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListScheduledTimesRequest, page_size),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "page_token",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListScheduledTimesRequest, page_token),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "schedule",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListScheduledTimesRequest, schedule),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "range",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListScheduledTimesRequest, range),
+    &carillon__v1__time_range__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "states",
+    5,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_ENUM,
+    offsetof(Carillon__V1__ListScheduledTimesRequest, n_states),
+    offsetof(Carillon__V1__ListScheduledTimesRequest, states),
+    &carillon__v1__scheduled_times__state__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_PACKED,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "owed_only",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListScheduledTimesRequest, owed_only),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "month",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListScheduledTimesRequest, month),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__list_scheduled_times_request__field_indices_by_name[] = {
+  6,   /* field[6] = month */
+  5,   /* field[5] = owed_only */
+  0,   /* field[0] = page_size */
+  1,   /* field[1] = page_token */
+  3,   /* field[3] = range */
+  2,   /* field[2] = schedule */
+  4,   /* field[4] = states */
+};
+static const ProtobufCIntRange carillon__v1__list_scheduled_times_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 7 }
+};
+const ProtobufCMessageDescriptor carillon__v1__list_scheduled_times_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ListScheduledTimesRequest",
+  "ListScheduledTimesRequest",
+  "Carillon__V1__ListScheduledTimesRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__ListScheduledTimesRequest),
+  7,
+  carillon__v1__list_scheduled_times_request__field_descriptors,
+  carillon__v1__list_scheduled_times_request__field_indices_by_name,
+  1,  carillon__v1__list_scheduled_times_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__list_scheduled_times_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__list_scheduled_times_response__day__field_descriptors[5] =
+{
+  {
+    "date",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListScheduledTimesResponse__Day, date),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "range",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListScheduledTimesResponse__Day, range),
+    &carillon__v1__time_range__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "state",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListScheduledTimesResponse__Day, state),
+    &carillon__v1__scheduled_times__state__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "count",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListScheduledTimesResponse__Day, count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "owed",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListScheduledTimesResponse__Day, owed),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__list_scheduled_times_response__day__field_indices_by_name[] = {
+  3,   /* field[3] = count */
+  0,   /* field[0] = date */
+  4,   /* field[4] = owed */
+  1,   /* field[1] = range */
+  2,   /* field[2] = state */
+};
+static const ProtobufCIntRange carillon__v1__list_scheduled_times_response__day__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor carillon__v1__list_scheduled_times_response__day__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ListScheduledTimesResponse.Day",
+  "Day",
+  "Carillon__V1__ListScheduledTimesResponse__Day",
+  "carillon.v1",
+  sizeof(Carillon__V1__ListScheduledTimesResponse__Day),
+  5,
+  carillon__v1__list_scheduled_times_response__day__field_descriptors,
+  carillon__v1__list_scheduled_times_response__day__field_indices_by_name,
+  1,  carillon__v1__list_scheduled_times_response__day__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__list_scheduled_times_response__day__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__list_scheduled_times_response__field_descriptors[4] =
+{
+  {
+    "times",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__ListScheduledTimesResponse, n_times),
+    offsetof(Carillon__V1__ListScheduledTimesResponse, times),
+    &carillon__v1__scheduled_times__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "next_page_token",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListScheduledTimesResponse, next_page_token),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "days",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__ListScheduledTimesResponse, n_days),
+    offsetof(Carillon__V1__ListScheduledTimesResponse, days),
+    &carillon__v1__list_scheduled_times_response__day__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "unknown",
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__ListScheduledTimesResponse, n_unknown),
+    offsetof(Carillon__V1__ListScheduledTimesResponse, unknown),
+    &carillon__v1__time_range__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__list_scheduled_times_response__field_indices_by_name[] = {
+  2,   /* field[2] = days */
+  1,   /* field[1] = next_page_token */
+  0,   /* field[0] = times */
+  3,   /* field[3] = unknown */
+};
+static const ProtobufCIntRange carillon__v1__list_scheduled_times_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor carillon__v1__list_scheduled_times_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ListScheduledTimesResponse",
+  "ListScheduledTimesResponse",
+  "Carillon__V1__ListScheduledTimesResponse",
+  "carillon.v1",
+  sizeof(Carillon__V1__ListScheduledTimesResponse),
+  4,
+  carillon__v1__list_scheduled_times_response__field_descriptors,
+  carillon__v1__list_scheduled_times_response__field_indices_by_name,
+  1,  carillon__v1__list_scheduled_times_response__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__list_scheduled_times_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__dismiss_scheduled_times_request__field_descriptors[3] =
+{
+  {
+    "schedule",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__DismissScheduledTimesRequest, schedule),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "range",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__DismissScheduledTimesRequest, range),
+    &carillon__v1__time_range__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "validate_only",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__DismissScheduledTimesRequest, validate_only),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__dismiss_scheduled_times_request__field_indices_by_name[] = {
+  1,   /* field[1] = range */
+  0,   /* field[0] = schedule */
+  2,   /* field[2] = validate_only */
+};
+static const ProtobufCIntRange carillon__v1__dismiss_scheduled_times_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor carillon__v1__dismiss_scheduled_times_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.DismissScheduledTimesRequest",
+  "DismissScheduledTimesRequest",
+  "Carillon__V1__DismissScheduledTimesRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__DismissScheduledTimesRequest),
+  3,
+  carillon__v1__dismiss_scheduled_times_request__field_descriptors,
+  carillon__v1__dismiss_scheduled_times_request__field_indices_by_name,
+  1,  carillon__v1__dismiss_scheduled_times_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__dismiss_scheduled_times_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__dismiss_scheduled_times_response__field_descriptors[1] =
+{
+  {
+    "count",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__DismissScheduledTimesResponse, count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__dismiss_scheduled_times_response__field_indices_by_name[] = {
+  0,   /* field[0] = count */
+};
+static const ProtobufCIntRange carillon__v1__dismiss_scheduled_times_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor carillon__v1__dismiss_scheduled_times_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.DismissScheduledTimesResponse",
+  "DismissScheduledTimesResponse",
+  "Carillon__V1__DismissScheduledTimesResponse",
+  "carillon.v1",
+  sizeof(Carillon__V1__DismissScheduledTimesResponse),
+  1,
+  carillon__v1__dismiss_scheduled_times_response__field_descriptors,
+  carillon__v1__dismiss_scheduled_times_response__field_indices_by_name,
+  1,  carillon__v1__dismiss_scheduled_times_response__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__dismiss_scheduled_times_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__calendar__labels_entry__field_descriptors[2] =

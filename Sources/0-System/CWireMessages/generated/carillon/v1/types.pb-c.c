@@ -2255,7 +2255,7 @@ const ProtobufCEnumDescriptor carillon__v1__job_health__state__descriptor =
   carillon__v1__job_health__state__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue carillon__v1__job_health__reason__enum_values_by_number[16] =
+static const ProtobufCEnumValue carillon__v1__job_health__reason__enum_values_by_number[17] =
 {
   { "REASON_UNSPECIFIED", "CARILLON__V1__JOB_HEALTH__REASON__REASON_UNSPECIFIED", 0 },
   { "LAST_RUN_FAILED", "CARILLON__V1__JOB_HEALTH__REASON__LAST_RUN_FAILED", 1 },
@@ -2273,11 +2273,12 @@ static const ProtobufCEnumValue carillon__v1__job_health__reason__enum_values_by
   { "HOST_LEFT_OUT", "CARILLON__V1__JOB_HEALTH__REASON__HOST_LEFT_OUT", 20 },
   { "WORK_SKIPPED", "CARILLON__V1__JOB_HEALTH__REASON__WORK_SKIPPED", 21 },
   { "RUNS_TWICE", "CARILLON__V1__JOB_HEALTH__REASON__RUNS_TWICE", 27 },
+  { "TIMES_OWED", "CARILLON__V1__JOB_HEALTH__REASON__TIMES_OWED", 28 },
 };
 static const ProtobufCIntRange carillon__v1__job_health__reason__value_ranges[] = {
-{0, 0},{20, 13},{27, 15},{0, 16}
+{0, 0},{20, 13},{27, 15},{0, 17}
 };
-static const ProtobufCEnumValueIndex carillon__v1__job_health__reason__enum_values_by_name[16] =
+static const ProtobufCEnumValueIndex carillon__v1__job_health__reason__enum_values_by_name[17] =
 {
   { "HOST_LEFT_OUT", 13 },
   { "LAST_RUN_FAILED", 1 },
@@ -2292,6 +2293,7 @@ static const ProtobufCEnumValueIndex carillon__v1__job_health__reason__enum_valu
   { "STOPPED", 11 },
   { "STOP_FAILED", 9 },
   { "SUCCESS_MISSING", 10 },
+  { "TIMES_OWED", 16 },
   { "WAITING_TOO_LONG", 6 },
   { "WORKER_LOST", 4 },
   { "WORK_SKIPPED", 14 },
@@ -2303,9 +2305,9 @@ const ProtobufCEnumDescriptor carillon__v1__job_health__reason__descriptor =
   "Reason",
   "Carillon__V1__JobHealth__Reason",
   "carillon.v1",
-  16,
+  17,
   carillon__v1__job_health__reason__enum_values_by_number,
-  16,
+  17,
   carillon__v1__job_health__reason__enum_values_by_name,
   3,
   carillon__v1__job_health__reason__value_ranges,

@@ -453,10 +453,11 @@ struct  Carillon__V1__DueTime
   Google__Protobuf__Timestamp *grant_time;
   uint64_t stands_for;
   ProtobufCBinaryData backfill;
+  Google__Protobuf__Duration *utc_offset;
 };
 #define CARILLON__V1__DUE_TIME__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__due_time__descriptor) \
-    , {0,NULL}, NULL, NULL, NULL, NULL, 0, {0,NULL} }
+    , {0,NULL}, NULL, NULL, NULL, NULL, 0, {0,NULL}, NULL }
 
 
 struct  Carillon__V1__ExecutionProgress

@@ -98,10 +98,12 @@ struct  Carillon__V1__Operation
   size_t n_failed_runs;
   Carillon__V1__Operation__FailedRun **failed_runs;
   Carillon__V1__TimeRange *remaining_range;
+  protobuf_c_boolean again;
+  protobuf_c_boolean owed_only;
 };
 #define CARILLON__V1__OPERATION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__operation__descriptor) \
-    , {0,NULL}, CARILLON__V1__OPERATION__KIND__KIND_UNSPECIFIED, CARILLON__V1__OPERATION__STATE__STATE_UNSPECIFIED, 0, 0, 0, 0, {0,NULL}, NULL, 0,NULL, 0, NULL, NULL, {0,NULL}, NULL, NULL, NULL, {0,NULL}, 0, {0,NULL}, NULL, 0, 0,NULL, 0, 0,NULL, NULL }
+    , {0,NULL}, CARILLON__V1__OPERATION__KIND__KIND_UNSPECIFIED, CARILLON__V1__OPERATION__STATE__STATE_UNSPECIFIED, 0, 0, 0, 0, {0,NULL}, NULL, 0,NULL, 0, NULL, NULL, {0,NULL}, NULL, NULL, NULL, {0,NULL}, 0, {0,NULL}, NULL, 0, 0,NULL, 0, 0,NULL, NULL, 0, 0 }
 
 
 struct  Carillon__V1__GetOperationRequest

@@ -47,6 +47,12 @@ typedef struct Carillon__V1__PreviewScheduleResponse__Item Carillon__V1__Preview
 typedef struct Carillon__V1__Skip Carillon__V1__Skip;
 typedef struct Carillon__V1__ListSkipsRequest Carillon__V1__ListSkipsRequest;
 typedef struct Carillon__V1__ListSkipsResponse Carillon__V1__ListSkipsResponse;
+typedef struct Carillon__V1__ScheduledTimes Carillon__V1__ScheduledTimes;
+typedef struct Carillon__V1__ListScheduledTimesRequest Carillon__V1__ListScheduledTimesRequest;
+typedef struct Carillon__V1__ListScheduledTimesResponse Carillon__V1__ListScheduledTimesResponse;
+typedef struct Carillon__V1__ListScheduledTimesResponse__Day Carillon__V1__ListScheduledTimesResponse__Day;
+typedef struct Carillon__V1__DismissScheduledTimesRequest Carillon__V1__DismissScheduledTimesRequest;
+typedef struct Carillon__V1__DismissScheduledTimesResponse Carillon__V1__DismissScheduledTimesResponse;
 typedef struct Carillon__V1__Calendar Carillon__V1__Calendar;
 typedef struct Carillon__V1__Calendar__LabelsEntry Carillon__V1__Calendar__LabelsEntry;
 typedef struct Carillon__V1__CreateCalendarRequest Carillon__V1__CreateCalendarRequest;
@@ -109,6 +115,16 @@ typedef enum _Carillon__V1__Skip__Reason {
   CARILLON__V1__SKIP__REASON__ALREADY_RAN = 11
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__SKIP__REASON)
 } Carillon__V1__Skip__Reason;
+typedef enum _Carillon__V1__ScheduledTimes__State {
+  CARILLON__V1__SCHEDULED_TIMES__STATE__STATE_UNSPECIFIED = 0,
+  CARILLON__V1__SCHEDULED_TIMES__STATE__OPEN = 1,
+  CARILLON__V1__SCHEDULED_TIMES__STATE__DONE = 2,
+  CARILLON__V1__SCHEDULED_TIMES__STATE__FAILED = 3,
+  CARILLON__V1__SCHEDULED_TIMES__STATE__MISSED = 4,
+  CARILLON__V1__SCHEDULED_TIMES__STATE__SKIPPED = 5,
+  CARILLON__V1__SCHEDULED_TIMES__STATE__DISMISSED = 6
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__SCHEDULED_TIMES__STATE)
+} Carillon__V1__ScheduledTimes__State;
 
 /* --- messages --- */
 
@@ -189,6 +205,8 @@ struct  Carillon__V1__Schedule
   protobuf_c_boolean next_run_skipped;
   size_t n_authors;
   ProtobufCBinaryData *authors;
+  uint64_t owed_times;
+  protobuf_c_boolean catch_up_by_upgrade;
   Carillon__V1__Schedule__TimingCase timing_case;
   union {
     ProtobufCBinaryData cron;
@@ -202,7 +220,7 @@ struct  Carillon__V1__Schedule
 };
 #define CARILLON__V1__SCHEDULE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__schedule__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, CARILLON__V1__SCHEDULE__OVERLAP__OVERLAP_UNSPECIFIED, CARILLON__V1__SCHEDULE__CATCH_UP__CATCH_UP_UNSPECIFIED, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, 0, 0,NULL, 0,NULL, NULL, NULL, 0, NULL, 0, NULL, 0, {0,NULL}, 0, NULL, NULL, NULL, {0,NULL}, 0, 0, 0, 0, 0,NULL, 0, 0, 0,NULL, 0, 0, 0,NULL, CARILLON__V1__SCHEDULE__TIMING__NOT_SET, {0}, CARILLON__V1__SCHEDULE__ENABLED_PRESENCE__NOT_SET, {0} }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, CARILLON__V1__SCHEDULE__OVERLAP__OVERLAP_UNSPECIFIED, CARILLON__V1__SCHEDULE__CATCH_UP__CATCH_UP_UNSPECIFIED, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, 0, 0,NULL, 0,NULL, NULL, NULL, 0, NULL, 0, NULL, 0, {0,NULL}, 0, NULL, NULL, NULL, {0,NULL}, 0, 0, 0, 0, 0,NULL, 0, 0, 0,NULL, 0, 0, 0,NULL, 0, 0, CARILLON__V1__SCHEDULE__TIMING__NOT_SET, {0}, CARILLON__V1__SCHEDULE__ENABLED_PRESENCE__NOT_SET, {0} }
 
 
 struct  Carillon__V1__Interval
@@ -348,10 +366,11 @@ struct  Carillon__V1__TriggerScheduleResponse
   ProtobufCBinaryData execution;
   protobuf_c_boolean skipped;
   ProtobufCBinaryData reason;
+  Google__Protobuf__Timestamp *due_time;
 };
 #define CARILLON__V1__TRIGGER_SCHEDULE_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__trigger_schedule_response__descriptor) \
-    , {0,NULL}, 0, {0,NULL} }
+    , {0,NULL}, 0, {0,NULL}, NULL }
 
 
 struct  Carillon__V1__SkipDueTimesRequest
@@ -420,10 +439,12 @@ struct  Carillon__V1__BackfillScheduleRequest
   protobuf_c_boolean validate_only;
   ProtobufCBinaryData skip;
   protobuf_c_boolean stop_on_failure;
+  protobuf_c_boolean again;
+  protobuf_c_boolean owed_only;
 };
 #define CARILLON__V1__BACKFILL_SCHEDULE_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__backfill_schedule_request__descriptor) \
-    , {0,NULL}, NULL, CARILLON__V1__SCHEDULE__OVERLAP__OVERLAP_UNSPECIFIED, NULL, 0, {0,NULL}, 0 }
+    , {0,NULL}, NULL, CARILLON__V1__SCHEDULE__OVERLAP__OVERLAP_UNSPECIFIED, NULL, 0, {0,NULL}, 0, 0, 0 }
 
 
 struct  Carillon__V1__PreviewScheduleRequest
@@ -508,6 +529,94 @@ struct  Carillon__V1__ListSkipsResponse
 #define CARILLON__V1__LIST_SKIPS_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_skips_response__descriptor) \
     , 0,NULL, {0,NULL} }
+
+
+struct  Carillon__V1__ScheduledTimes
+{
+  ProtobufCMessage base;
+  Google__Protobuf__Timestamp *first_time;
+  Google__Protobuf__Timestamp *last_time;
+  uint64_t count;
+  Carillon__V1__ScheduledTimes__State state;
+  ProtobufCBinaryData reason;
+  ProtobufCBinaryData execution;
+  protobuf_c_boolean owed;
+  protobuf_c_boolean queued;
+  ProtobufCBinaryData local_first;
+  ProtobufCBinaryData local_last;
+};
+#define CARILLON__V1__SCHEDULED_TIMES__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__scheduled_times__descriptor) \
+    , NULL, NULL, 0, CARILLON__V1__SCHEDULED_TIMES__STATE__STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0, 0, {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__ListScheduledTimesRequest
+{
+  ProtobufCMessage base;
+  uint32_t page_size;
+  ProtobufCBinaryData page_token;
+  ProtobufCBinaryData schedule;
+  Carillon__V1__TimeRange *range;
+  size_t n_states;
+  Carillon__V1__ScheduledTimes__State *states;
+  protobuf_c_boolean owed_only;
+  ProtobufCBinaryData month;
+};
+#define CARILLON__V1__LIST_SCHEDULED_TIMES_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_scheduled_times_request__descriptor) \
+    , 0, {0,NULL}, {0,NULL}, NULL, 0,NULL, 0, {0,NULL} }
+
+
+struct  Carillon__V1__ListScheduledTimesResponse__Day
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData date;
+  Carillon__V1__TimeRange *range;
+  Carillon__V1__ScheduledTimes__State state;
+  uint64_t count;
+  uint64_t owed;
+};
+#define CARILLON__V1__LIST_SCHEDULED_TIMES_RESPONSE__DAY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_scheduled_times_response__day__descriptor) \
+    , {0,NULL}, NULL, CARILLON__V1__SCHEDULED_TIMES__STATE__STATE_UNSPECIFIED, 0, 0 }
+
+
+struct  Carillon__V1__ListScheduledTimesResponse
+{
+  ProtobufCMessage base;
+  size_t n_times;
+  Carillon__V1__ScheduledTimes **times;
+  ProtobufCBinaryData next_page_token;
+  size_t n_days;
+  Carillon__V1__ListScheduledTimesResponse__Day **days;
+  size_t n_unknown;
+  Carillon__V1__TimeRange **unknown;
+};
+#define CARILLON__V1__LIST_SCHEDULED_TIMES_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_scheduled_times_response__descriptor) \
+    , 0,NULL, {0,NULL}, 0,NULL, 0,NULL }
+
+
+struct  Carillon__V1__DismissScheduledTimesRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData schedule;
+  Carillon__V1__TimeRange *range;
+  protobuf_c_boolean validate_only;
+};
+#define CARILLON__V1__DISMISS_SCHEDULED_TIMES_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__dismiss_scheduled_times_request__descriptor) \
+    , {0,NULL}, NULL, 0 }
+
+
+struct  Carillon__V1__DismissScheduledTimesResponse
+{
+  ProtobufCMessage base;
+  uint64_t count;
+};
+#define CARILLON__V1__DISMISS_SCHEDULED_TIMES_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__dismiss_scheduled_times_response__descriptor) \
+    , 0 }
 
 
 struct  Carillon__V1__Calendar__LabelsEntry
@@ -692,6 +801,24 @@ void   carillon__v1__list_skips_request__init
 /* Carillon__V1__ListSkipsResponse methods */
 void   carillon__v1__list_skips_response__init
                      (Carillon__V1__ListSkipsResponse         *message);
+/* Carillon__V1__ScheduledTimes methods */
+void   carillon__v1__scheduled_times__init
+                     (Carillon__V1__ScheduledTimes         *message);
+/* Carillon__V1__ListScheduledTimesRequest methods */
+void   carillon__v1__list_scheduled_times_request__init
+                     (Carillon__V1__ListScheduledTimesRequest         *message);
+/* Carillon__V1__ListScheduledTimesResponse__Day methods */
+void   carillon__v1__list_scheduled_times_response__day__init
+                     (Carillon__V1__ListScheduledTimesResponse__Day         *message);
+/* Carillon__V1__ListScheduledTimesResponse methods */
+void   carillon__v1__list_scheduled_times_response__init
+                     (Carillon__V1__ListScheduledTimesResponse         *message);
+/* Carillon__V1__DismissScheduledTimesRequest methods */
+void   carillon__v1__dismiss_scheduled_times_request__init
+                     (Carillon__V1__DismissScheduledTimesRequest         *message);
+/* Carillon__V1__DismissScheduledTimesResponse methods */
+void   carillon__v1__dismiss_scheduled_times_response__init
+                     (Carillon__V1__DismissScheduledTimesResponse         *message);
 /* Carillon__V1__Calendar__LabelsEntry methods */
 void   carillon__v1__calendar__labels_entry__init
                      (Carillon__V1__Calendar__LabelsEntry         *message);
@@ -793,6 +920,24 @@ typedef void (*Carillon__V1__ListSkipsRequest_Closure)
 typedef void (*Carillon__V1__ListSkipsResponse_Closure)
                  (const Carillon__V1__ListSkipsResponse *message,
                   void *closure_data);
+typedef void (*Carillon__V1__ScheduledTimes_Closure)
+                 (const Carillon__V1__ScheduledTimes *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ListScheduledTimesRequest_Closure)
+                 (const Carillon__V1__ListScheduledTimesRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ListScheduledTimesResponse__Day_Closure)
+                 (const Carillon__V1__ListScheduledTimesResponse__Day *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ListScheduledTimesResponse_Closure)
+                 (const Carillon__V1__ListScheduledTimesResponse *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__DismissScheduledTimesRequest_Closure)
+                 (const Carillon__V1__DismissScheduledTimesRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__DismissScheduledTimesResponse_Closure)
+                 (const Carillon__V1__DismissScheduledTimesResponse *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__Calendar__LabelsEntry_Closure)
                  (const Carillon__V1__Calendar__LabelsEntry *message,
                   void *closure_data);
@@ -853,6 +998,13 @@ extern const ProtobufCMessageDescriptor carillon__v1__skip__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__skip__reason__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_skips_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_skips_response__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__scheduled_times__descriptor;
+extern const ProtobufCEnumDescriptor    carillon__v1__scheduled_times__state__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__list_scheduled_times_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__list_scheduled_times_response__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__list_scheduled_times_response__day__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__dismiss_scheduled_times_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__dismiss_scheduled_times_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__calendar__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__calendar__labels_entry__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__create_calendar_request__descriptor;
