@@ -88,6 +88,8 @@ export interface Context<Payload = any, Config = any> extends ContextMethods {
   token: string;
   /** The scheduled time or, without a schedule, the time at which the execution was requested. */
   due: Date;
+  /** The date of `due` in the schedule's time zone, such as `2027-03-01`. */
+  dueDate: string;
   /** The time at which the attempt times out. */
   deadline: Date;
   /** Aborted on cancellation, timeout or drain, and when the lease is lost. */

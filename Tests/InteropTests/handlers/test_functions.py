@@ -58,6 +58,15 @@ class ContextTests(Case):
             """
         self.check(self.attempt("a.py#go", {"a.py": source}, *self.FLAGS, config={"a": 1}))
 
+    def test_the_scheduled_time_has_its_local_date(self):
+        due = "2027-01-02T00:30:00+01:00"
+        for handler, source, seen in [
+            ("a.py#go", "def go(c): return c.due.isoformat()", due),
+            ("a.mjs#go", "export const go = (c) => c.dueDate", due[:10]),
+        ]:
+            files = {handler.split("#")[0]: source}
+            self.assertEqual(self.result(handler, files, "--due", due), seen)
+
     def test_python_converts_annotated_types(self):
         source = """
             from __future__ import annotations

@@ -51,6 +51,14 @@ class Handlers(Case):
         self.assertEqual(ended.logs, "printed\n")
         self.assertEqual(json.loads(ended.result), json.loads(printed)["result"])
 
+    def test_the_scheduled_time_has_the_offset_of_its_schedule(self):
+        seen = []
+        self.work({"dated": lambda c: seen.append(c.due.isoformat())})
+        self.client.ensure_job("dated", schedule="30 0 1 3 *", timezone="Europe/Berlin")
+        days = "--from", "2025-03-01", "--until", "2025-03-02"
+        self.cluster.ctl("schedule", "backfill", "dated/default", *days, "--yes")
+        self.assertEqual(seen, ["2025-03-01T00:30:00+01:00"])
+
     def test_invalid_items_reach_no_handler_and_use_up_no_slot(self):
         seen = []
         handlers = {"list": lambda c: [7, 8, 1, 9, 0], "small": lambda c: seen.append(c.payload)}

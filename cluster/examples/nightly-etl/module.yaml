@@ -6,7 +6,8 @@ capabilities:
     handlers:
       - name: nightly-etl
         description: Reads lines of ORDER,AMOUNT from $DATA/inbox/DAY/REGION.csv, and writes $DATA/totals/DAY.csv
-        schedule: "30 2 * * *"
+        # Each day has its own orders, so no run replaces one that was missed or has failed.
+        schedules: [{name: default, cron: "30 2 * * *", catchUp: each}]
         concurrency: 1
         # All steps run on one host, in a directory that belongs to the run.
         workspace: true
@@ -24,6 +25,7 @@ capabilities:
             retries: 3
             retryDelay: 5m
             command: |
+              # CARILLON_DUE begins with the date in the schedule's time zone.
               day=${date:-$(date -u -d "${CARILLON_DUE%%T*} yesterday" +%F)}
               mkdir -p raw sums
               if [ -d "$DATA/inbox/$day" ]; then cp "$DATA/inbox/$day"/*.csv raw; fi

@@ -136,8 +136,9 @@ class Context(Generic[Payload, Config]):
 
     @property
     def due(self) -> datetime:
-        """The scheduled time, or the time of the request if the execution was not scheduled."""
-        return time_of(self._attempt.lease.due.due_time)
+        """The scheduled time with its schedule's UTC offset, or else the time of the request."""
+        due = self._attempt.lease.due
+        return time_of(due.due_time).astimezone(timezone(due.utc_offset.ToTimedelta()))
 
     @property
     def deadline(self) -> datetime:

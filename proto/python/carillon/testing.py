@@ -72,6 +72,7 @@ class Context(_context.Context[Any, Any]):
             due=api.DueTime(due_time=timestamp(due or now, "due")),
             deadline_time=timestamp(now + timedelta(minutes=5)),
         )
+        lease.due.utc_offset.FromTimedelta((due or now).utcoffset() or timedelta())
         values = {
             name: value.encode() if isinstance(value, str) else value
             for name, value in (secrets or {}).items()

@@ -181,7 +181,7 @@ class Context(Generic[Payload, Config]):
 
     @cached_property
     def due(self) -> datetime:
-        """The scheduled time or, without a schedule, the time at which the execution was requested."""
+        """The scheduled time with its schedule's UTC offset, or else the time of the request."""
         return _time(self._due)
 
     @cached_property
@@ -427,8 +427,9 @@ def _was_passed(descriptor: int) -> bool:
 def _time(text: str) -> datetime:
     from datetime import datetime
 
-    seconds, _, fraction = text.rstrip("Z").partition(".")
-    return datetime.fromisoformat(f"{seconds}.{fraction:0<6.6}+00:00")
+    text = text.replace("Z", "+00:00")
+    seconds, _, fraction = text[:-6].partition(".")
+    return datetime.fromisoformat(f"{seconds}.{fraction:0<6.6}{text[-6:]}")
 
 
 def _base64(text: str) -> bytes:

@@ -179,6 +179,7 @@ export function makeContext(signal, isCurrent) {
     traceparent: env.TRACEPARENT ?? "",
     token: env.CARILLON_TOKEN,
     due: date(env.CARILLON_DUE),
+    dueDate: env.CARILLON_DUE?.slice(0, 10),
     deadline: date(env.CARILLON_DEADLINE),
     signal,
     log: Object.assign(printer(1), { info: printer(1), warn: printer(2), error: printer(2) }),

@@ -117,6 +117,8 @@ declare module "carillon-handler" {
     token: string;
     /** The scheduled time or, without a schedule, the time at which the execution was requested. */
     due: Date;
+    /** The date of `due` in the schedule's time zone, such as `2027-03-01`. */
+    dueDate: string;
     /** The time at which the attempt times out. */
     deadline: Date;
     /** Aborted on cancellation, timeout or drain. The process is killed after the grace period. */
@@ -329,7 +331,7 @@ class Context(Generic[Payload, Config]):
 
     @cached_property
     def due(self) -> datetime:
-        """The scheduled time or, without a schedule, the time at which the execution was requested."""
+        """The scheduled time with its schedule's UTC offset, or else the time of the request."""
         return _time(self._due)
 
     @cached_property
@@ -575,8 +577,9 @@ def _was_passed(descriptor: int) -> bool:
 def _time(text: str) -> datetime:
     from datetime import datetime
 
-    seconds, _, fraction = text.rstrip("Z").partition(".")
-    return datetime.fromisoformat(f"{seconds}.{fraction:0<6.6}+00:00")
+    text = text.replace("Z", "+00:00")
+    seconds, _, fraction = text[:-6].partition(".")
+    return datetime.fromisoformat(f"{seconds}.{fraction:0<6.6}{text[-6:]}")
 
 
 def _base64(text: str) -> bytes:
@@ -2482,6 +2485,7 @@ export function makeContext(signal, isCurrent) {
     traceparent: env.TRACEPARENT ?? "",
     token: env.CARILLON_TOKEN,
     due: date(env.CARILLON_DUE),
+    dueDate: env.CARILLON_DUE?.slice(0, 10),
     deadline: date(env.CARILLON_DEADLINE),
     signal,
     log: Object.assign(printer(1), { info: printer(1), warn: printer(2), error: printer(2) }),

@@ -67,6 +67,7 @@ function attempt(payload, { secrets = {}, ...inputs }) {
     ...{ results: {}, lastError: "", startedBy: null, startedByName: null, traceparent: "" },
     ...{ attempt: number, maxAttempts, isLastAttempt: number >= maxAttempts, signal: new AbortController().signal },
     ...{ due: new Date(), deadline: new Date(Date.now() + 300_000) },
+    dueDate: (inputs.due ?? new Date()).toISOString().slice(0, 10),
     payload: inputs.event ? inputs.event.payload : payload,
     ...inputs,
     ...methods,

@@ -66,6 +66,7 @@ async function readInputs(start, caller, signal) {
     traceparent: lease.trace?.traceparent ?? "",
     token: lease.token,
     due: /** @type {Date} */ (lease.due?.dueTime),
+    dueDate: new Date(Number(lease.due?.dueTime ?? 0) + 1e3 * (lease.due?.utcOffset ?? 0)).toISOString().slice(0, 10),
     deadline: /** @type {Date} */ (lease.deadlineTime),
   };
 }
