@@ -5,7 +5,7 @@ from pathlib import Path
 
 from browser import chromium
 from estate_case import shared_estate
-from nodes import ROOT, interrupt_on_signals
+from nodes import ROOT, eventually, interrupt_on_signals
 
 # The name, the address, the height and the colours.
 PICTURES = [
@@ -17,6 +17,20 @@ PICTURES = [
     ("graph", "/events/-/graph", 800, "light"),
     ("execution", "/executions/{failed}", 560, "light"),
 ]
+
+
+def add_backfilled_schedule(estate):
+    """Returns the address of a month with runs that are done, owed and dismissed."""
+    command = 'case "$CARILLON_DUE" in ????-??-09* | ????-??-1[78]*) exit 1;; esac'
+    estate.post("/jobs", name="load-orders", command=command, retry={"retries": 0})
+    timing = {"cron": "30 0 * * *", "zone": "Europe/Berlin", "catchUp": "EACH"}
+    estate.post("/schedules", job="load-orders", name="nightly", **timing)
+    path = "/schedules/load-orders/nightly"
+    days = {"startTime": "2026-02-28T23:00:00Z", "endTime": "2026-03-26T23:00:00Z"}
+    operation = estate.post(path + ":backfill", range=days)["id"]
+    eventually("the backfill", lambda: estate.get(f"/operations/{operation}").get("endTime"), 120)
+    estate.post(path + ":dismiss", range={"endTime": "2026-03-10T00:00:00Z"})
+    return path + "?month=2026-03"
 
 
 def main():
@@ -38,6 +52,8 @@ def main():
             warnings = page.locator("#strip .callout").all_inner_texts()
             assert not warnings, f"{address}: {warnings}"
             page.screenshot(path=folder / f"{name}.png", caret="initial")
+        page.goto(estate.url + add_backfilled_schedule(estate), wait_until="networkidle")
+        page.locator(".time-calendar").screenshot(path=folder / "times.png", caret="initial")
 
 
 if __name__ == "__main__":

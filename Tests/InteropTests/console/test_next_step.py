@@ -149,7 +149,6 @@ class NextStep(ConsoleTest):
         command = f"clusterctl execution requeue {run}"
         self.assertEqual(self.health(job)["state"], "HEALTHY")
         self.assertEqual(first_command(self.site.ctl("job", "get", job), "next step"), command)
-        self.assertIn(command, self.site.ctl("run", job, "--dry-run"))
         for page in f"/jobs/{job}", f"/executions/{run}":
             self.open(page)
             self.press(self.main.locator(".button.main").inner_text())
@@ -179,24 +178,21 @@ class NextStep(ConsoleTest):
         expect(self.row("export").locator(".button")).to_have_text(["Run again…", "Dismiss…"])
         fixed.touch()
         self.trigger("export/eu", "COMPLETED")
-        for _ in range(21):
-            self.trigger("export/us", "COMPLETED")
+        self.assertEqual(self.health("export")["nextCommand"], command)
+        self.site.wait(self.site.ctl(*command.split()[1:], "-o", "name").strip(), "COMPLETED")
         self.assertFalse(self.health("export").get("nextCommand"))
-        self.open(f"/executions/{failed}")
-        expect(self.main.locator(".button.main")).to_have_text("Dismiss…")
 
-    def test_work_that_was_done_long_ago_is_not_offered_again(self):
+    def test_a_failure_without_a_time_stays_owed_but_names_its_later_success(self):
         fixed = self.site.directory / "a-is-up"
         self.create("send", "--param", "to=b", "--command", f"test $to = b -o -e {fixed}")
         failed = self.site.enqueue("send", "FAILED", payload={"to": "a"})
         fixed.touch()
         again = self.site.enqueue("send", "COMPLETED", payload={"to": "a"})
-        self.assertFalse(self.health("send").get("nextCommand"))
         for _ in range(21):
             self.site.enqueue("send", "COMPLETED")
-        self.open("/jobs/send")
-        self.press("View failures", within=self.main.locator(".heading").first)
-        expect(self.main.locator("tbody tr")).to_have_count(1)
+        self.assertEqual(
+            self.health("send")["nextCommand"], f"clusterctl execution requeue {failed}"
+        )
         self.open(f"/executions/{failed}")
         expect(self.main.locator(".button.main")).to_have_text("Dismiss…")
         self.open(f"/executions/{failed}/requeue")
@@ -204,10 +200,23 @@ class NextStep(ConsoleTest):
 
     def test_a_cancelled_scheduled_run_is_continued_instead_of_started_anew(self):
         self.create("hang", "--step", "fetch -- true", "--step", "load:fetch -- sleep 600", *YEARLY)
-        run = self.site.ctl("schedule", "trigger", "hang", "-o", "name").strip()
-        self.site.ctl("execution", "cancel", run, "--grace", "0s")
-        self.site.wait(run, "CANCELLED")
-        self.assert_undone("hang", run)
+        year = "--from", "2025-01-01", "--until", "2026-01-01"
+        self.site.ctl("schedule", "backfill", "hang", *year, "--yes", "--no-wait")
+
+        def cancel_live_run():
+            found = eventually(
+                "a run", lambda: self.site.executions("job = hang AND state = RUNNING")
+            )
+            run = found[0].get("parent") or found[0]["id"]
+            self.site.ctl("execution", "cancel", run, "--grace", "0s")
+            return self.site.wait(run, "CANCELLED")
+
+        first = cancel_live_run()
+        health = self.health("hang")
+        self.assertEqual(health["reason"], "TIMES_OWED")
+        self.assertEqual(health["nextCommand"], "clusterctl schedule backfill hang/default --owed")
+        self.site.ctl(*health["nextCommand"].split()[1:], "--yes", "--no-wait")
+        self.assertEqual(cancel_live_run()["requeuedFrom"], first["id"])
 
     def test_an_allowed_failure_leads_to_its_step(self):
         self.create("optional", "--command", "false")

@@ -105,6 +105,8 @@ FORMS = [
     ("schedule-trigger", "/schedules/report/nightly/trigger", "clusterctl schedule trigger"),
     ("schedule-skip", "/schedules/report/nightly/skip?due=2040-01-01T01:30:00Z", "2040"),
     ("schedule-backfill", "/schedules/report/nightly/backfill", "scheduled run"),
+    ("schedule-run-days", "/schedules/report/nightly/run-days", "--owed"),
+    ("schedule-dismiss", "/schedules/report/nightly/dismiss", "clusterctl schedule dismiss"),
     ("schedule-delete", "/schedules/report/nightly/delete", "clusterctl schedule delete"),
     ("event-publish", "/events/-/publish", "clusterctl event publish"),
     ("event-cancel", "/events/{delayed}/cancel", "clusterctl event cancel"),

@@ -66,8 +66,8 @@ class Previews(ConsoleTest):
         )
         rerun = (f"/executions/{old}/requeue", ["execution", "requeue", old])
         self.assert_both_say(*run, failure, values)
-        for way in trigger, backfill:
-            self.assert_both_say(*way, ("dry", "from the schedule"), failure)
+        self.assert_both_say(*trigger, ("dry", "from the schedule"), failure)
+        self.assert_both_say(*backfill, ("dry", "from the schedule"))
         self.assert_both_say(*rerun, ("dry", "from the earlier run"))
         self.site.ctl("event", "publish", "disk.full")
         self.assert_both_say(
@@ -87,7 +87,7 @@ class Previews(ConsoleTest):
         self.open(f"/executions/{old}")
         expect(self.main.locator(".button.main")).to_have_text("Dismiss…")
         self.open("/")
-        expect(self.row("purge").locator(".button")).to_have_text(["Dismiss…", "Run again…"])
+        expect(self.row("purge").locator(".button")).to_have_text(["Run again…", "Dismiss…"])
         self.assertIn("warning: a later run succeeded", self.said_by(*rerun[1]))
         self.assertIn("warning: the schedule 'nightly' passes", self.said_by("run", "purge"))
 

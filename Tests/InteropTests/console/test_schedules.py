@@ -126,6 +126,38 @@ class Schedules(ConsoleTest):
         self.open("/schedules/tally/daily")
         expect(self.row("started by backfill", "#past")).to_have_count(2)
 
+    def test_the_calendar_runs_and_dismisses_the_selected_days(self):
+        command = 'case "$CARILLON_DUE" in 2025-03-0[23]T00:30*) exit 1;; esac'
+        self.site.post("/jobs", name="dated", command=command, retry={"retries": 0})
+        self.site.schedule("dated", "daily", "30 0 * 3 *", catchUp="EACH")
+        month = "/schedules/dated/daily?month=2025-03"
+
+        def act(action, days, count):
+            self.open(month)
+            for day in days:
+                self.main.locator(f".time-calendar label[title^='2025-03-0{day}']").click()
+            self.press(action + "…", within=self.main.locator(".time-calendar"))
+            expect(self.main.locator(".count")).to_have_text(count)
+            self.press(action)
+
+        def days():
+            listed = self.site.get("/scheduled-times", schedule="dated/daily", month="2025-03")[
+                "days"
+            ]
+            return [day.get("state") for day in listed[:5]]
+
+        act("Run", [1, 2, 3], "3 scheduled runs")
+        self.sees("2 of 3 scheduled runs did not complete")
+        self.assertEqual(days(), ["DONE", "FAILED", "FAILED", None, None])
+        self.open(month)
+        expect(self.main.locator(".time-calendar .owed")).to_have_count(2)
+        act("Dismiss", [1, 2], "1 scheduled time")
+        self.is_told("Dismissed 1 scheduled time.")
+        self.site.api.ok("PATCH", "/jobs/dated", {"command": "true"})
+        act("Run", [1, 2, 3, 4], "2 scheduled runs")
+        self.sees("Succeeded")
+        self.assertEqual(days(), ["DONE", "DISMISSED", "DONE", "DONE", None])
+
     def test_a_stopped_backfill_lists_its_failed_run_and_resumes(self):
         self.site.post("/jobs", name="loader", command="false", retry={"retries": 0})
         self.site.schedule("loader", "daily", "0 3 * 3 *")

@@ -200,7 +200,7 @@ section > .heading { margin-bottom: 4px }
   font-size: 12px; font-weight: 600; white-space: nowrap;
 }
 .badge.failed { padding: 0 6px 0 4px; border-radius: 4px; background: var(--failed); color: var(--page) }
-.badge svg, .narrow > svg {
+.time-calendar svg, .badge svg, .narrow > svg {
   flex: none; width: 12px; height: 12px; fill: none; stroke: currentColor; stroke-width: 1.6;
   stroke-linecap: round; stroke-linejoin: round; align-self: center;
 }
@@ -2284,6 +2284,32 @@ td .muted > .id { color: inherit }
   }
   .timeline .clock { display: grid }
   .timeline text { display: none }
+}
+
+/* The states of a month's times */
+.time-calendar { max-width: 760px }
+.time-calendar nav { display: flex; justify-content: space-between; margin-bottom: 8px }
+.time-calendar .days { display: grid; grid-template-columns: repeat(7, minmax(0, 1fr)); gap: 4px }
+.time-calendar .days > b { color: var(--muted); font-size: 12px; font-weight: 600; text-align: center }
+.time-calendar label {
+  position: relative; display: flex; flex-wrap: wrap; align-content: start; align-items: center;
+  gap: 0 4px; min-height: 58px; padding: 4px 6px; border: 1px solid var(--line); border-radius: 6px;
+  background: color-mix(in srgb, var(--tone) 8%, var(--page)); color: var(--tone); font-size: 12px;
+}
+.time-calendar label.blank { --tone: var(--muted); background: none }
+.time-calendar label.owed { border-color: var(--tone); font-weight: 600 }
+.time-calendar label:has(input) { cursor: pointer }
+.time-calendar label:has(:checked) { outline: 2px solid var(--link); outline-offset: -1px }
+.time-calendar label > :is(em, small) { flex-basis: 100%; font-size: 12px }
+.time-calendar label > em { color: var(--text); font-style: normal; font-weight: 400 }
+.time-calendar label > input { position: absolute; top: 5px; right: 5px; margin: 0 }
+.time-calendar .actions { display: flex; flex-wrap: wrap; align-items: center; gap: 8px; margin: 12px 0 }
+@media (max-width: 700px) {
+  .time-calendar .days { gap: 2px }
+  .time-calendar label { padding: 3px }
+  .time-calendar label > span { display: none }
+  .time-calendar label > small { overflow-wrap: anywhere; font-size: 10px }
+  .time-calendar label > input { top: 4px; right: 3px }
 }
 
 """###),

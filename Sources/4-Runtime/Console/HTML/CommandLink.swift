@@ -36,7 +36,9 @@ struct CommandLink: Equatable {
       (label, target) = ("View runs", .executions(where: FilterText.term("job", words[3])))
     case ("event", "list", _) where name == "--system" && words[3] == "--name":
       (label, target) = ("View events", Link.events.with("system", "true").with("name", words[4]))
-    case ("schedule", "skipped", let record?): (label, target) = ("View missed runs", record)
+    case ("schedule", "times", let record?): (label, target) = ("View scheduled times", record)
+    case ("schedule", "backfill", let record?) where words[3] == "--owed":
+      (label, target) = ("Run owed times…", record / "run-days")
     case ("worker", "list", _): (label, target) = ("View workers", .workers)
     case ("queue", "list", _): (label, target) = ("View queues", .queues)
     case (let noun, "get", let record?) where Self.isName(name):
@@ -51,7 +53,8 @@ struct CommandLink: Equatable {
   private static let forms = [
     "execution requeue": "Run again", "execution cancel": "Cancel", "execution abandon": "Abandon",
     "job enable": "Enable", "job disable": "Disable", "job update": "Edit",
-    "schedule trigger": "Run now", "schedule resume": "Resume schedule",
+    "schedule dismiss": "Dismiss owed times", "schedule trigger": "Run now",
+    "schedule resume": "Resume schedule",
     "schedule pause": "Pause schedule", "schedule update": "Edit schedule",
     "queue resume": "Resume queue", "queue pause": "Pause queue",
     "module enable": "Enable module", "module disable": "Disable module",

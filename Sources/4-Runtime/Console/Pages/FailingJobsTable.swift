@@ -107,12 +107,14 @@ struct FailingJobsTable {
   }
 
   private func row(_ job: JobSummary) async throws -> [HTML] {
-    guard let health = job.health, health.isUnhealthy, health.state != .failing else {
+    guard let health = job.health, health.isUnhealthy,
+      health.state != .failing || health.reason == .timesOwed
+    else {
       return try await failed(job)
     }
     let execution = try await context.executionIfStored(health.execution)
     let details = HTML.line(
-      job.failingSince == nil ? nil : Badge.html("FAILING", .failed),
+      job.failingSince == nil || health.state == .failing ? nil : Badge.html("FAILING", .failed),
       job.waiting > 1 ? job.liveCounts : nil,
       job.deadLetterLink)
     return [
@@ -133,7 +135,7 @@ struct FailingJobsTable {
     if job.deadLetters > 0 {
       dead = try await context.executions(job.deadLetterFilter, maximum: 1).executions.first
     }
-    // Only GetJob finds out whether the successes of a healthy job have done the work that failed.
+    // Only GetJob says whether the dead letters of a healthy job are still owed.
     var undone: JobHealth?
     if failing == nil {
       let whole: Job? = try await context.readIfServed(

@@ -74,6 +74,8 @@ enum Routes {
     ("schedules/*/*/trigger", .form(ScheduleForms.trigger)),
     ("schedules/*/*/skip", .form(ScheduleForms.skip)),
     ("schedules/*/*/backfill", .form(ScheduleForms.backfill)),
+    ("schedules/*/*/run-days", .form(TimeForms.run)),
+    ("schedules/*/*/dismiss", .form(TimeForms.dismiss)),
     ("schedules/*/*/delete", .form(ScheduleForms.delete)),
     ("events", .page(EventsPage.render)),
     ("events/-/follow", .data(EventsPage.follow)),

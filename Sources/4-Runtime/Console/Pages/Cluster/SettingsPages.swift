@@ -126,10 +126,7 @@ enum SettingsPages {
     [
       .count(
         "retention.keep_last", \.retention.orEmpty.keepLast, "",
-        "Min executions kept per job and outcome"),
-      .number(
-        "scheduled_dead_letters", \.scheduledDeadLetters, "",
-        "Max unacknowledged scheduled runs per job"),
+        "Min executions kept per job and outcome")
     ],
     rule("event_retention", \.eventRetention, "events"),
     [.duration("audit_age", \.auditAge, "", "Keep audit events for")],

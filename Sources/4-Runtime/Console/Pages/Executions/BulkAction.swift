@@ -41,7 +41,8 @@ enum BulkAction: String, CaseIterable, Sendable {
 
   func matching(_ context: RequestContext) async throws -> Form {
     var form = form(
-      [Field("filter", "Filter").required] + (self == .requeue ? [Self.dismissedField] : []),
+      [Field("filter", "Filter").required] + (self == .requeue ? [Self.dismissedField] : [])
+        + (self == .discard ? [.opened(context)] : []),
       context,
       back: .executions(where: context.input["filter"]))
     if self == .requeue {
@@ -90,6 +91,10 @@ enum BulkAction: String, CaseIterable, Sendable {
       return "\(summary(total, parts))\(scope)\(jobs)\(plans)"
     }
     return form.submits(title) { values in
+      let opened = self == .discard && !filter.isEmpty ? values.openedTime : nil
+      let filter = FilterText.all([
+        filter, opened.map { FilterText.term("end_time", $0.description, "<") } ?? "",
+      ])
       let operation = try await start(Selection(filter: filter), values, isDryRun: false, context)
       return .done("", at: .operation(operation.id))
     }

@@ -111,7 +111,10 @@ enum OperationPages {
         .with("range.start_time", FormValues.text(of: range.startTime))
         .with("range.end_time", FormValues.text(of: range.endTime))
         .with("stop_on_failure", backfill.error?.reason == "RUNS_FAILED" ? "true" : "")
-      actions.append(context.button("Resume…", form, isMain: actions.isEmpty))
+        .with("again", backfill.again ? "true" : "")
+      let owed = Link.schedule(path[0], path[1]) / "run-days"
+      actions.append(
+        context.button("Resume…", backfill.owedOnly ? owed : form, isMain: actions.isEmpty))
     }
     return actions
   }

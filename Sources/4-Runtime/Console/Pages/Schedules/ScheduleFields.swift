@@ -36,14 +36,16 @@ struct ScheduleFields: Sendable {
       hint: "Default: the cluster setting."),
     .duration(
       "catch_up_window", \.catchUpWindow, "catch-up-window", "Catch-up window",
-      hint: "Missed runs that are older than this never run. Default: the cluster setting."),
+      hint:
+        "After an outage of the cluster, older times need a backfill. Default: the cluster setting."
+    ),
     .number(
       "catch_up_limit", \.catchUpLimit, "catch-up-limit", "Max catch-up runs",
       hint: "Applies to “Run every missed time”."
     ),
     .number(
       "buffer_limit", \.bufferLimit, "buffer-limit", "Max queued runs",
-      hint: "Applies to “Queue every run”."),
+      hint: "Applies to “Queue every run” and “Run every missed time”."),
   ]
   private static let exclusions: [Row] = [
     Row.lines(

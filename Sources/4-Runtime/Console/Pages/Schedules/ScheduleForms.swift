@@ -58,7 +58,10 @@ enum ScheduleForms {
     let overlap = try await OverlapCheck(PreviewRunRequest(schedule: stored.id), context)
     var form = form("Run", input.fields + [OverlapCheck.field], context)
     form.about = .line(
-      "Runs the job once. The schedule and its values are not changed.", input.link)
+      "Runs the job once. The schedule and its values are not changed.",
+      stored.owedTimes > 0
+        ? "With unchanged values, the run may be for the latest time, if that is owed." : nil,
+      input.link)
     form.command = CLICommand("schedule trigger", context.schedulePath)
       .option("payload", input.shown(form.values))
       .option("overlap", form.values.flag("anyway") ? "allow" : "")
@@ -134,17 +137,18 @@ enum ScheduleForms {
       Field("range.end_time", "Until (exclusive)", .moment, FormValues.text(of: context.now))
         .required,
     ]
-    var form = form("Backfill", range + [stopField], context)
+    var form = form("Backfill", range + [TimeForms.againField, stopField], context)
     form.about =
       """
-      Runs the job for each scheduled time in a past range, one after the other, whether or not \
-      it ran at that time.
+      Runs the job for the times in a past range that are not done, one after the other. A failed run \
+      is continued.
       """
     let times = range.map { ((try? form.values.moment($0.name)) ?? nil)?.stamp ?? "" }
     form.command = CLICommand("schedule backfill", context.schedulePath).option("from", times[0])
       .option(
         "until", times[1]
       ).flag("stop-on-failure", if: form.values.flag(stopField.name))
+      .flag("again", if: form.values.flag(TimeForms.againField.name))
     return try await backfill(form, context) {
       values, isDryRun in
       let range = TimeRange(
@@ -154,12 +158,13 @@ enum ScheduleForms {
         Methods.ScheduleService.backfillSchedule,
         BackfillScheduleRequest(
           schedule: context.schedulePath, range: range, validateOnly: isDryRun,
-          stopOnFailure: values.flag(stopField.name)))
+          stopOnFailure: values.flag(stopField.name), again: values.flag(TimeForms.againField.name))
+      )
     }
   }
 
-  /// Returns the form that runs the times of one exclusion. A backfill of their range would exclude
-  /// them again.
+  /// Returns the form that runs times which were skipped on purpose. A backfill of their range would
+  /// leave them out.
   private static func runExcluded(_ context: RequestContext) async throws -> Form {
     let skip = context.input["skip"]
     var form = form("Backfill", [.hidden("skip", skip), stopField], context)
@@ -181,7 +186,9 @@ enum ScheduleForms {
     _ start: @escaping @Sendable (FormValues, _ isDryRun: Bool) async throws -> Operation
   ) async throws -> Form {
     var form = try await BulkForms.counted(form, "Run", of: "scheduled run", context, start)
-    let plan = await context.situation(of: PreviewRunRequest(schedule: context.schedulePath))
+    var plan = await context.situation(of: PreviewRunRequest(schedule: context.schedulePath))
+    // A backfill continues the failed runs of its range.
+    plan.codedWarnings.removeAll { $0.code == .failureOpen }
     form.preview = form.preview.map { $0 + plan.situation }
     return form
   }

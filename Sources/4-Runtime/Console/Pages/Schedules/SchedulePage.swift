@@ -49,6 +49,8 @@ enum SchedulePage {
       isWatched ? "" : context.button("Backfill…", schedule.link / "backfill"),
       context.button("Delete…", schedule.link / "delete"),
     ]
+    let calendar = try await TimeCalendar(of: schedule, context)
+    let owed: HTML = schedule.owedTimes == 0 ? "" : "\(schedule.owedTimes.of("time")) owed"
     let runs = Link.executions(
       where: FilterText.term("job", schedule.job), FilterText.term("schedule", schedule.name))
     return Page(
@@ -69,6 +71,9 @@ enum SchedulePage {
             : context.post("Resume", schedule.link / "resume", isMain: true)
               + context.permanenceButton(schedule.pause, form: schedule.link / "pause")),
         .warnings(schedule.warnings),
+        calendar.map {
+          .section("Scheduled times", aside: owed, $0.html(isRunnable: !isWatched, context))
+        } ?? "",
         .columns(
           .section(
             "History", aside: .link("View all executions", runs),
@@ -121,7 +126,10 @@ enum SchedulePage {
 
   static func decision(_ execution: Execution) -> Decision {
     let due = execution.due?.dueTime ?? execution.dueTime ?? .epoch
-    var how: HTML? = execution.due?.fireTime.map { "started \(HTML.duration($0 - due)) late" }
+    // A run that has taken over a later time was created before that time.
+    var how: HTML? = execution.due?.fireTime.flatMap {
+      $0 < due ? nil : "started \(HTML.duration($0 - due)) late"
+    }
     if execution.origin == .manual {
       how = "started manually by \(HTML.person(execution.creator))"
     }
@@ -167,19 +175,16 @@ enum SchedulePage {
       skip.count > 1
         ? "\(skip.count.of("scheduled run")) until \(HTML.time(last))" : nil,
       skip.madeUpBy.isEmpty ? nil : "run later by \(maker)")
-    // If the schedule catches up on every missed run, the recorded range also includes times that
-    // did run.
-    let isWhollyOpen =
-      skip.madeUpBy.isEmpty && (skip.reason != .missed || schedule.catchUp != .each)
     let range = (schedule.link / "backfill").with("range.start_time", FormValues.text(of: start))
       .with("range.end_time", FormValues.text(of: last + .seconds(1)))
     let backfill =
-      skip.reason == .excluded ? (schedule.link / "backfill").with("skip", skip.id) : range
+      [.excluded, .asked, .alreadyRan].contains(skip.reason)
+      ? (schedule.link / "backfill").with("skip", skip.id) : range
     return Decision(
       key: "skip \(start.stamp)", time: start,
       badge: skip.reason == .missed
         ? Badge.html("MISSED", .warning) : Badge.html("SKIPPED", .quiet), story: story,
-      action: isWhollyOpen ? context.button("Run missed…", backfill) : "")
+      action: skip.madeUpBy.isEmpty ? context.button("Run missed…", backfill) : "")
   }
 
   private static func definition(_ schedule: Schedule) -> HTML {
@@ -195,7 +200,8 @@ enum SchedulePage {
       ("If the previous run is active", .text(ScheduleFields.label(of: schedule.overlap))),
       (
         "Max queued runs",
-        schedule.overlap == .bufferAll ? .text(schedule.bufferLimit.grouped) : nil
+        schedule.overlap == .bufferAll || schedule.catchUp == .each
+          ? .text(schedule.bufferLimit.grouped) : nil
       ),
       ("If runs were missed", .text(ScheduleFields.label(of: schedule.catchUp))),
       ("Count as missed after", exact(schedule.lateness)),
