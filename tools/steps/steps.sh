@@ -130,6 +130,7 @@ step_simulator() {
   if is_full; then
     tests tools/simulate --seeds 0..1999
     tests tools/simulate graphs --count 2000
+    tests tools/simulate times --count 2000
     tests tools/simulate --determinism --seeds 0..23
   else
     tests tools/simulate --debug --no-build --determinism --seeds "$(seed_range 20 2)"

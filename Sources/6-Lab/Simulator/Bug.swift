@@ -21,8 +21,8 @@ package struct Bug: Sendable {
   package var needs: [FaultKind] = []
   /// Whether only the operators of flows can expose the bug.
   package var needsFlows = false
-  /// The check of random graphs that finds the bug. Nil if the bug is sought with a whole cluster.
-  var graphCheck: GraphCheck?
+  /// The check without Raft that finds the bug. Nil if the bug is sought with a whole cluster.
+  var check: (@Sendable (_ seed: UInt64, StateMutations) -> GraphCheck.Report)?
 
   private static func raft(
     _ name: String, _ mutation: RaftMutations, _ effect: String, needs: [FaultKind] = []
@@ -52,7 +52,13 @@ package struct Bug: Sendable {
     _ name: String, _ mutation: StateMutations, _ effect: String, by check: GraphCheck = .model
   ) -> Bug {
     var bug = state(name, mutation, effect)
-    bug.graphCheck = check
+    bug.check = { check.run(seed: $0, mutations: $1) }
+    return bug
+  }
+
+  private static func times(_ name: String, _ mutation: StateMutations, _ effect: String) -> Bug {
+    var bug = state(name, mutation, effect)
+    bug.check = { TimeCheck.run(seed: $0, mutations: $1) }
     return bug
   }
 
@@ -228,6 +234,11 @@ package struct Bug: Sendable {
       "retries-together", .retriesTogether,
       "Executions that were lost twice are retried on the same worker"),
     flows("purges-begun-runs", .purgesBegunRuns, "A purge also cancels the runs that have begun"),
+    times(
+      "shares-times", .sharesTimes, "A requeue starts beside the live run of its scheduled time"),
+    times("repeats-done-times", .repeatsDoneTimes, "A backfill repeats the times that are done"),
+    times("forgets-paused-times", .forgetsPausedTimes, "The times during a pause get no state"),
+    times("hides-owed-times", .hidesOwedTimes, "A job is healthy although it owes a time"),
     flows(
       "releases-keys-early", .releasesKeysEarly,
       "An ended flow releases its key and its place in its schedule while its parts still run"),
@@ -398,7 +409,7 @@ package struct Bug: Sendable {
     from first: UInt64 = 0, through last: UInt64
   ) -> (seeds: Int, seed: UInt64, violation: String)? {
     func run(_ seed: UInt64, _ mutations: SimulatorMutations) -> String? {
-      if let graphCheck { return graphCheck.run(seed: seed, mutations: mutations.state).violation }
+      if let check { return check(seed, mutations.state).violation }
       var options = options
       options.mutations = mutations
       return Simulation(seed: seed, options: options).run().violation

@@ -6,9 +6,13 @@ import Units
 struct AppliedMachine {
   private(set) var machine = StateMachine()
   private var output = ApplyOutput(wantsAnswers: true)
-  private var time = Instant(seconds: 1_800_000_000)
+  var time = Instant(seconds: 1_800_000_000)
+  /// The bytes of each stored record of the measured kind, by its key.
+  private(set) var sizes: [Bytes: Int] = [:]
+  private let measured: Keys.Kind?
 
-  init() throws {
+  init(measuring kind: Keys.Kind? = nil) throws {
+    measured = kind
     try apply([(.raiseVersion, RaiseVersionCommand(StateMachine.newestVersion).encoded())])
   }
 
@@ -43,6 +47,11 @@ struct AppliedMachine {
     machine.apply(
       index: machine.index.next(), term: Term(1), batch: batch.bytes, into: &output)
     let took = threadCPU() - begun
+    if let measured {
+      for change in output.changes where change.key.first == measured.rawValue {
+        sizes[change.key] = change.value.map { change.key.count + $0.count }
+      }
+    }
     for outcome in output.outcomes {
       guard case .success = outcome else {
         throw BenchFailure("the state machine rejected a command: \(outcome)")

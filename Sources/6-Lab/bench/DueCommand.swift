@@ -43,8 +43,10 @@ struct DueCommand: AsyncParsableCommand {
     }
     let due = Instant(seconds: WallClock.now.seconds + 5 + Int64(schedules / 1_000))
     try await client.each(0..<schedules) { number in
-      let schedule = Schedule(
+      var schedule = Schedule(
         name: "s\(number)", job: "due-\(number % DueCommand.jobs)", timing: .atTime(due))
+      // Runs of one job with the same values would wait for each other.
+      schedule.payload = Bytes("\(number)".utf8)
       try await client.write(
         Methods.ScheduleService.createSchedule, CreateScheduleRequest(schedule: schedule).encoded())
     }

@@ -8,7 +8,8 @@ struct BenchCommand: AsyncParsableCommand {
     abstract: "Benchmark a running cluster. Use tools/bench to start a cluster and measure it.",
     subcommands: [
       LoadCommand.self, GapCommand.self, SteadyCommand.self, FillCommand.self, CoreCommand.self,
-      ApplyCommand.self, DueCommand.self, NeighboursCommand.self, IdleCommand.self,
+      ApplyCommand.self, DueCommand.self, TimesCommand.self, NeighboursCommand.self,
+      IdleCommand.self,
       ListsCommand.self, EventsCommand.self, MaskingCommand.self, PlacementCommand.self,
       LimitsCommand.self, KeysCommand.self, OverloadCommand.self,
       WorkerCommand.self, HandlersCommand.self, PacedCommand.self, HostsCommand.self,

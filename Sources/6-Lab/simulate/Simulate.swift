@@ -14,7 +14,9 @@ struct Simulate: ParsableCommand {
       Each seed determines its own nodes, faults and calls. When a seed fails, the simulator \
       shrinks the run, then prints its last events and a command that replays it in full.
       """,
-    subcommands: [CoreScript.self, Mutations.self, YearCommand.self, GraphsCommand.self])
+    subcommands: [
+      CoreScript.self, Mutations.self, YearCommand.self, GraphsCommand.self, TimesCommand.self,
+    ])
 
   @Option(help: "Run this seed only.") var seed: UInt64?
   @Option(help: "Run the seeds from A through B, written as A..B.") var seeds: String?

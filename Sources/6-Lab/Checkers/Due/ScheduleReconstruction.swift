@@ -188,7 +188,8 @@ public struct ScheduleReconstruction: Sendable {
           schedule: event.key, first: due, last: due, count: count,
           kind: count == 1 ? .execution(id) : .madeUp(id), decided: event.time))
     case "schedule.skipped":
-      return instant(json["due"]).map {
+      // If a new time has taken over the run of an earlier one, the new time is the one to be decided.
+      return instant(json["replaced_by"] ?? json["due"]).map {
         .decided(
           History.Decision(
             schedule: event.key, due: $0, kind: .skipped, decided: event.time))

@@ -88,8 +88,10 @@ struct LogFollower {
     answer(Query(kind, request.encoded()))
   }
 
-  func answer(_ query: Query) -> Bytes? {
-    var step = machine.begin(query)
+  func answer(_ query: Query) -> Bytes? { answer(machine.begin(query)) }
+
+  func answer(_ first: QueryStep) -> Bytes? {
+    var step = first
     while case .read(let reads, let run) = step {
       step = run.resume(reads.map { store.read($0).records })
     }
