@@ -2553,7 +2553,7 @@ extension Comments {
     carillon.v1.ScheduleService.PreviewSchedule Describes a schedule in plain words, and lists its next scheduled times.
     carillon.v1.ScheduleService.ResumeSchedule Resumes a paused schedule. The times during the pause do not run. With the catch-up policy EACH, they are owed.
     carillon.v1.ScheduleService.SkipDueTimes Skips upcoming scheduled runs, or withdraws such a request.
-    carillon.v1.ScheduleService.TriggerSchedule Runs a schedule's job now, even during a pause. If the request has no payload and the schedule owes times, the run is for the newest of them.
+    carillon.v1.ScheduleService.TriggerSchedule Runs a schedule's job now, even during a pause. If the request has no payload and the schedule owes its latest time, the run is for that time, unless it is a failed flow.
     carillon.v1.ScheduleService.UpdateCalendar Updates a calendar. The change applies immediately to the schedules that use it.
     carillon.v1.ScheduleService.UpdateSchedule Updates a schedule. A schedule cannot be renamed or moved to another job.
     carillon.v1.ScheduledTimes Consecutive times of a schedule that have the same state for the same reason.

@@ -347,7 +347,7 @@ public enum Methods {
       request: "carillon.v1.ResumeScheduleRequest", response: "carillon.v1.Schedule", routes: [HTTPRoute(.post, "/api/v1/schedules/{schedule=**}:resume", body: "*")],
       since: 0, requestRules: MessageRules(108), responseRules: MessageRules(98))
     /// Runs a schedule's job now, even during a pause. If the request has no payload and the schedule owes
-    /// times, the run is for the newest of them.
+    /// its latest time, the run is for that time, unless it is a failed flow.
     public static let triggerSchedule = Method(
       path: "/carillon.v1.ScheduleService/TriggerSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,

@@ -7,7 +7,7 @@ struct ScheduleTrigger: ClusterCommand {
     commandName: "trigger",
     abstract: "Run a schedule's job now, without affecting its scheduled runs.",
     discussion: """
-      If the schedule owes times and you pass no values, the run is for the newest of those times.
+      If you pass no values and the latest time is owed, the run is for it, unless it is a failed flow.
 
       Examples:
         clusterctl schedule trigger nightly
